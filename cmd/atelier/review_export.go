@@ -76,7 +76,7 @@ shows an item only if the diff contains evidence for it.`,
 	flags.StringVar(&f.diff, "diff", "", "include only items that the diff in `FILE` shows evidence for; - means stdin")
 	flags.IntVar(&f.limit, "limit", 10, "with --diff: largest `NUMBER` of items")
 	flags.BoolVar(&f.explain, "explain", false, "with --diff: show the score of each item")
-	flags.BoolVar(&f.duties, "duties", false, "add sentences with must, only, never, always, or \"the default is\"")
+	flags.BoolVar(&f.duties, "duties", false, "add sentences with must, should, or never; works in any folder of Markdown files")
 	for _, other := range []string{"audience", "duties", "paths-from"} {
 		c.MarkFlagsMutuallyExclusive("diff", other)
 	}

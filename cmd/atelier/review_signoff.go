@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"atelier/internal/check"
+	"atelier/internal/corpus"
 	"atelier/internal/review"
 	"atelier/internal/source"
 )
@@ -49,7 +50,12 @@ Line breaks and spaces don't count.`,
 // reviewItems opens the corpus and gives its items and sign-offs. The caller closes
 // what is opened.
 func (a *app) reviewItems(ctx context.Context, duties bool) (*opened, []*review.Item, review.Signoffs, error) {
-	o, err := a.openPrinciples(ctx)
+	o, err := a.load(ctx, new(corpus.Loader))
+	if err == nil && !duties && len(o.corpus.Domains) == 0 {
+		if o, err = o.withoutCorpus(); err != nil {
+			err = fmt.Errorf("%w\nTo list the rules in plain Markdown, run atelier review export --duties", err)
+		}
+	}
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -157,7 +163,7 @@ func newReviewStatus(a *app) *cobra.Command {
 	flags := c.Flags()
 	flags.StringSliceVar(&f.domains, "domain", nil, "list only this `DOMAIN` (repeatable)")
 	flags.StringSliceVar(&f.states, "state", nil, "list only this `STATE`: reopened, open, or accepted (repeatable)")
-	flags.BoolVar(&f.duties, "duties", false, "also list open duties: sentences with must, only, never, or always")
+	flags.BoolVar(&f.duties, "duties", false, "also list open duties: sentences with must, should, or never")
 	return c
 }
 

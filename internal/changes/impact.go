@@ -247,7 +247,7 @@ func (d *Diff) Affected() func(*review.Item) bool {
 			slices.ContainsFunc(slices.Concat(i.Principles, i.Secondary), func(p *corpus.Principle) bool { return principles[p] }) ||
 			slices.ContainsFunc(i.Sources, func(s review.Source) bool {
 				doc := d.New.Document(s.Path)
-				return rows[s] || d.reworded[doc] && doc.Domain != nil
+				return rows[s] || d.reworded[doc] && (doc.Domain != nil || i.Kind == review.Duty)
 			})
 	}
 }

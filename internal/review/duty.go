@@ -1,6 +1,9 @@
 package review
 
 import (
+	"path"
+	"regexp"
+	"sort"
 	"strings"
 
 	"atelier/internal/corpus"
@@ -8,91 +11,109 @@ import (
 	"atelier/internal/source"
 )
 
-// Duties are the positive items of a corpus: the sentences of derived documents
-// that say must, only, never, always or "the default is". The same sentence in
-// two documents of a domain is one item.
+// Duties returns the sentences with "must", "should", or "never" as items. If a domain
+// repeats a sentence, the copies share one item. A document outside the domains is
+// treated as a domain without principles, named after its path.
 func Duties(c *corpus.Corpus) []*Item {
 	var items []*Item
 	for _, d := range c.Domains {
-		byText := map[string]*Item{}
-		for _, doc := range d.Documents {
-			if doc.Kind != corpus.KindDerived {
-				continue
-			}
-			for _, item := range dutiesOf(d, doc) {
-				key := strings.ToLower(item.Text)
-				if byText[key] != nil {
-					byText[key].merge(item)
-					continue
-				}
-				byText[key] = item
-				items = append(items, item)
-			}
+		items = append(items, dutiesOf(d)...)
+	}
+	for _, doc := range c.Documents {
+		if doc.Domain == nil {
+			name := strings.TrimSuffix(doc.Path, path.Ext(doc.Path))
+			items = append(items, dutiesOf(&corpus.Domain{Name: name, First: doc, Documents: []*corpus.Document{doc}})...)
 		}
 	}
 	identify(c, items)
 	return items
 }
 
-func dutiesOf(d *corpus.Domain, doc *corpus.Document) []*Item {
+func dutiesOf(d *corpus.Domain) []*Item {
 	var items []*Item
-	for _, b := range doc.Blocks {
-		if b.Kind != parse.ParagraphBlock || b.Header || b.Generated {
-			continue
-		}
-		for _, s := range parse.Sentences(b.Prose.Text, b.Prose.Code()) {
-			text := source.OneLine(b.Prose.Text[s.Start:s.End])
-			if !obliges(text) {
+	byText := map[string]*Item{}
+	for _, doc := range d.Documents {
+		for _, item := range dutiesIn(d, doc) {
+			if first := byText[item.stem]; first != nil {
+				first.Sources = append(first.Sources, item.Sources...)
+				first.Principles = unique(append(first.Principles, item.Principles...))
 				continue
 			}
-			at := s.Start + len(b.Prose.Text[s.Start:s.End]) - len(strings.TrimLeft(b.Prose.Text[s.Start:s.End], " "))
-			item := &Item{
-				Kind: Duty, Domain: d, Document: doc, Text: text, Principles: principlesAround(doc, b, s),
-				Sources: []Source{{doc.Path, doc.File.Line(b.Prose.Span(at, at+1).Start)}}, stem: strings.ToLower(text), words: partsOf(b.Prose, s.Start, s.End),
-			}
+			byText[item.stem] = item
 			items = append(items, item)
 		}
 	}
 	return items
 }
 
-// obliges reports whether a sentence states a duty. A question, and the head of
-// a list or code block that ends in a colon, do not.
-func obliges(sentence string) bool {
-	if strings.HasSuffix(sentence, "?") || strings.HasSuffix(sentence, ":") {
-		return false
+func dutiesIn(d *corpus.Domain, doc *corpus.Document) []*Item {
+	// The tables of the format list violations and references, not rules.
+	skipped := map[*parse.Table]bool{}
+	for _, t := range doc.SchemaTables {
+		skipped[t.Table] = true
 	}
-	words := source.Words(sentence)
-	for i, word := range words {
-		switch word {
-		case "must", "only", "never", "always":
-			return true
-		case "default":
-			if i > 0 && i+1 < len(words) && words[i-1] == "the" && words[i+1] == "is" {
-				return true
+	var items []*Item
+	for _, b := range doc.Blocks {
+		if b.Kind == parse.HeadingBlock || b.Quote > 0 || b.Generated || skipped[b.Table] || !dutyWord.MatchString(b.Prose.Text) {
+			continue
+		}
+		own := ownWords(b.Prose)
+		for _, s := range b.Prose.Sentences() {
+			text := source.OneLine(b.Prose.Text[s.Start:s.End])
+			// Questions don't count, and neither do labels such as "Must have".
+			if !dutyWord.MatchString(own[s.Start:s.End]) || strings.HasSuffix(text, "?") || strings.Count(text, " ") < 2 {
+				continue
+			}
+			items = append(items, &Item{
+				Kind: Duty, Domain: d, Document: doc, Text: text, Principles: principlesAround(doc, b, s),
+				Sources: []Source{{doc.Path, doc.File.Line(b.Prose.Span(s.Start, s.Start+1).Start)}},
+				stem:    strings.ToLower(text), words: partsOf(b.Prose, s.Start, s.End),
+			})
+		}
+	}
+	return items
+}
+
+var (
+	dutyWord  = regexp.MustCompile(`(?i)\b(must|mustn['’]t|should|shouldn['’]t|never)\b([^-]|$)`)
+	quotation = regexp.MustCompile(`“[^“”]*”|"[^"]*"`)
+)
+
+// ownWords returns the text with its code and quotations replaced by spaces.
+func ownWords(p *parse.Prose) string {
+	blank := func(text string) string { return strings.Repeat(" ", len(text)) }
+	text := []byte(p.Text)
+	for _, code := range p.Code() {
+		copy(text[code.Start:], blank(p.Text[code.Start:code.End]))
+	}
+	return quotation.ReplaceAllStringFunc(string(text), blank)
+}
+
+// principlesAround returns the principle whose statement contains a sentence. For other
+// sentences, it returns the principles that the sentence cites, or else those of its heading.
+func principlesAround(doc *corpus.Document, b *parse.Block, s parse.Range) []*corpus.Principle {
+	if d := doc.Domain; d != nil && d.First == doc {
+		for _, p := range d.Principles {
+			if body := p.Section.Body; body.Start <= b.Span.Start && b.Span.Start < body.End {
+				return []*corpus.Principle{p}
 			}
 		}
 	}
-	return false
+	from := func(offset int) int {
+		return sort.Search(len(b.Mentions), func(i int) bool { return b.Mentions[i].Start >= offset })
+	}
+	cited := citedBy(doc, b.Mentions[from(s.Start):from(s.End)])
+	if len(cited) == 0 && b.Section != nil {
+		return citedBy(doc, b.Section.Principles)
+	}
+	return cited
 }
 
-// principlesAround are the principles of the domain that a sentence names, or
-// else those that the nearest heading above is annotated with.
-func principlesAround(doc *corpus.Document, b *parse.Block, s parse.Range) []*corpus.Principle {
+func citedBy(doc *corpus.Document, mentions []*parse.Mention) []*corpus.Principle {
 	var out []*corpus.Principle
-	add := func(m *parse.Mention) {
+	for _, m := range mentions {
 		if ref := doc.Reference(m); ref != nil && ref.Principle != nil {
 			out = append(out, ref.Principle)
-		}
-	}
-	for _, m := range b.Mentions {
-		if s.Start <= m.Start && m.Start < s.End {
-			add(m)
-		}
-	}
-	if len(out) == 0 && b.Section != nil {
-		for _, m := range b.Section.Principles {
-			add(m)
 		}
 	}
 	return unique(out)

@@ -156,7 +156,10 @@ func (m markup) plainList(b *strings.Builder, items []*Item) {
 			if g.principle != nil {
 				title = fmt.Sprintf("[%s](%s)", title, m.principleAddress(g.principle))
 			}
-			fmt.Fprintf(b, "\n### %s\n\n", title)
+			if g.principle != nil || len(g.items) < len(list) {
+				fmt.Fprintf(b, "\n### %s\n", title)
+			}
+			b.WriteByte('\n')
 			for _, i := range g.items {
 				m.plainItem(b, i)
 			}

@@ -73,16 +73,13 @@ func (i *Item) standsIn(path string) bool {
 func (i *Item) breached() []*corpus.Principle { return slices.Concat(i.Principles, i.Secondary) }
 
 func (f Filter) known(c *corpus.Corpus) error {
-	var domains, documents, principles []string
+	var domains, principles []string
 	short := map[string]bool{}
 	for _, d := range c.Domains {
 		domains = append(domains, d.Name)
 		for _, p := range d.Principles {
 			short[p.ID()] = true
 			principles = append(principles, principleName(p))
-		}
-		for _, doc := range d.Documents {
-			documents = append(documents, doc.Path)
 		}
 	}
 	for _, name := range f.Domains {
@@ -91,8 +88,8 @@ func (f Filter) known(c *corpus.Corpus) error {
 		}
 	}
 	for _, name := range f.Documents {
-		if d := c.Document(name); d == nil || d.Domain == nil {
-			return &UnknownError{"document of a domain", name, documents}
+		if c.Document(name) == nil {
+			return &UnknownError{"document", name, c.Paths()}
 		}
 	}
 	for _, name := range f.Principles {

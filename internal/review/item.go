@@ -111,7 +111,7 @@ func Items(c *corpus.Corpus) []*Item {
 func Arrange(c *corpus.Corpus, items []*Item) []*Item {
 	place := map[*corpus.Domain]int{}
 	for i, d := range c.Domains {
-		place[d] = i
+		place[d] = i - len(c.Domains) // documents outside the domains come last
 	}
 	slices.SortStableFunc(items, func(a, b *Item) int { return place[a.Domain] - place[b.Domain] })
 	return items

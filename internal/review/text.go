@@ -2,6 +2,7 @@ package review
 
 import (
 	"regexp"
+	"sort"
 	"strings"
 	"unicode/utf8"
 
@@ -27,11 +28,10 @@ func partsOf(p *parse.Prose, start, end int) []part {
 		}
 		start = end
 	}
-	for _, r := range p.Code() {
-		if r.Start >= start && r.End <= end {
-			add(r.Start, false)
-			add(r.End, true)
-		}
+	code := p.Code()
+	for i := sort.Search(len(code), func(i int) bool { return code[i].Start >= start }); i < len(code) && code[i].End <= end; i++ {
+		add(code[i].Start, false)
+		add(code[i].End, true)
 	}
 	add(end, false)
 	return out
