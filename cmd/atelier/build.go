@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -72,10 +73,15 @@ func (a *app) build(ctx context.Context, b build) error {
 	if err != nil {
 		return err
 	}
+	baseline, err := o.readBaseline("")
+	if err != nil && !errors.Is(err, check.ErrNoBaseline) {
+		return err
+	}
 	shown.begin("checking the corpus")
 	asked := make(chan history, 1)
 	go func() { asked <- readHistory(ctx, o.dir, o.corpus.Config) }()
-	found := check.Check(o.corpus, rules.All(), check.Options{})
+	found := check.Check(o.corpus, rules.All(), check.Options{Baseline: baseline})
+	found = found.Keep(func(i int) bool { return !found.Baselined[found.Diagnostics[i]] })
 	h := <-asked
 	options.Folder, options.Changes, options.Weeks = h.folder, h.changes, h.weeks
 	if b.findings {
