@@ -8,6 +8,7 @@ import (
 
 	"atelier/internal/check"
 	"atelier/internal/check/rules"
+	"atelier/internal/corpus"
 	"atelier/internal/source"
 )
 
@@ -59,9 +60,19 @@ func (a *app) writeBaseline(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	out := check.Check(o.corpus, rules.All(), check.Options{Withheld: true})
-	out = out.Keep(func(i int) bool { return check.Matters(out.Diagnostics[i]) })
-	return a.saveBaseline(o, file, old, check.NewBaseline(out.Diagnostics, out.Fingerprints))
+	return a.saveBaseline(o, file, old, baselineOf(o.corpus))
+}
+
+// baselineOf accepts all errors and warnings of a corpus, including those that others hide.
+func baselineOf(c *corpus.Corpus) *check.Baseline {
+	out := failing(c, check.Options{Withheld: true})
+	return check.NewBaseline(out.Diagnostics, out.Fingerprints)
+}
+
+// failing returns the errors and warnings of a corpus.
+func failing(c *corpus.Corpus, options check.Options) check.Outcome {
+	out := check.Check(c, rules.All(), options)
+	return out.Keep(func(i int) bool { return check.Matters(out.Diagnostics[i]) })
 }
 
 func (a *app) pruneBaseline(ctx context.Context, file string) error {

@@ -32,6 +32,7 @@ type checkFlags struct {
 	maxWarnings      int
 	fix, diff        bool
 	baseline         string
+	noBaseline       bool
 	since            string
 	statistics       bool
 	infos            bool
@@ -71,6 +72,8 @@ Findings go to stdout, and the summary goes to stderr.`,
 	flags.BoolVar(&f.fix, "fix", false, "correct mistakes that have only one right answer")
 	flags.BoolVar(&f.diff, "diff", false, "print the corrections of --fix as a diff, and change nothing")
 	flags.StringVar(&f.baseline, "baseline", "", "read accepted findings from `FILE` (default: "+check.BaselineFile+" in the corpus root)")
+	flags.BoolVar(&f.noBaseline, "no-baseline", false, "also report the findings that the baseline accepts")
+	c.MarkFlagsMutuallyExclusive("baseline", "no-baseline")
 	flags.StringVar(&f.since, "since", "", "report only findings that are new since the merge base with `REV`")
 	flags.BoolVar(&f.infos, "infos", false, "print infos too, not only their number")
 	flags.BoolVar(&f.statistics, "statistics", false, "print the number of findings per rule instead of the findings")
@@ -166,8 +169,10 @@ func (a *app) checkOnce(ctx context.Context, args []string, f checkFlags) error 
 	} else if err != nil {
 		return err
 	}
-	if in.Baseline, err = in.opened.readBaseline(f.baseline); err != nil && !errors.Is(err, check.ErrNoBaseline) {
-		return err
+	if !f.noBaseline {
+		if in.Baseline, err = in.opened.readBaseline(f.baseline); err != nil && !errors.Is(err, check.ErrNoBaseline) {
+			return err
+		}
 	}
 	findings, err := in.run(ctx)
 	if err != nil {

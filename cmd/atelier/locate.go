@@ -66,11 +66,11 @@ func holdsGit(dir string) bool {
 	return err == nil
 }
 
-// configOf is the configuration that is in force in a folder: a file, the default one of
-// a corpus, or, where nothing says that the folder is one, that of plain Markdown.
+// configOf returns the effective configuration of a folder. If neither its settings nor its
+// files describe a corpus, the folder is read as plain Markdown.
 func (a *app) configOf(ctx context.Context, dir string, root *os.Root) (*config.Config, error) {
 	cfg, err := a.readConfig(root)
-	if err != nil || a.config != "" || isCorpus(dir) {
+	if err != nil || cfg.HasLayout() || corpus.IsRoot(root.FS()) {
 		return cfg, err
 	}
 	files, err := filesOf(ctx, dir, root)
@@ -83,7 +83,8 @@ func (a *app) configOf(ctx context.Context, dir string, root *os.Root) (*config.
 			sites = append(sites, path.Clean(folder))
 		}
 	}
-	return config.Markdown(files, corporaBelow(dir, files), sites), nil
+	cfg.UsePlain(files, corporaBelow(dir, files), sites)
+	return cfg, nil
 }
 
 // filesOf are the files of a folder that git does not ignore. Where git cannot tell, they
@@ -159,7 +160,7 @@ func corporaBelow(dir string, files []string) []string {
 // explainPlain says, once, that a folder is read as plain Markdown, and what to do for
 // more.
 func (a *app) explainPlain(dir string, cfg *config.Config) {
-	if cfg.Plain {
+	if cfg.Plain && (cfg.File == "" || len(cfg.Corpora) > 0) {
 		a.plainOnce.Do(func() {
 			a.note("Reading all Markdown files. %s", nextStep(dir, cfg))
 		})
@@ -171,6 +172,9 @@ func nextStep(dir string, cfg *config.Config) string {
 	if len(cfg.Corpora) > 0 {
 		folder := fromHere(dir, cfg.Corpora[0])
 		return fmt.Sprintf("To check the principles in %s, run atelier check -C %s", folder, folder)
+	}
+	if cfg.Lists(".") {
+		return "To create a configuration and a baseline, run atelier adopt"
 	}
 	return "To write down your own principles, run atelier init"
 }

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 
@@ -36,6 +37,8 @@ type app struct {
 	unasked sync.Once // says that git cannot be asked
 	// publishes says that others will read what the command writes.
 	publishes bool
+	// proposed is the content of an atelier.yaml that isn't written yet, or nil.
+	proposed []byte
 }
 
 func newRoot(env *environment) *cobra.Command {
@@ -66,7 +69,7 @@ To start, run "atelier check" in a folder with Markdown files.`,
 	flags.BoolVarP(&a.verbose, "verbose", "v", false, "show which folder and configuration are used")
 	root.SetFlagErrorFunc(wrongFlag)
 	root.AddCommand(
-		newCheck(a), newBuild(a), newMatrix(a), newReview(a), newModel(a), newRules(a), newExplain(a), newConfig(a), newBaseline(a), newServe(a), newPhase(a), newDiff(a), newImpact(a), newInit(a), newNew(a), newMCP(a), newAgents(a), newVersion(a),
+		newCheck(a), newBuild(a), newMatrix(a), newReview(a), newModel(a), newRules(a), newExplain(a), newConfig(a), newBaseline(a), newServe(a), newPhase(a), newDiff(a), newImpact(a), newAdopt(a), newInit(a), newNew(a), newMCP(a), newAgents(a), newVersion(a),
 	)
 	root.SetHelpCommand(newHelp())
 	root.InitDefaultHelpCmd()
@@ -187,7 +190,7 @@ func (a *app) loadWith(ctx context.Context, loader *corpus.Loader, dir string, r
 	if err != nil {
 		return nil, err
 	}
-	if err := cfg.DeadGlobs(c.Paths()); err != nil {
+	if err := cfg.DeadGlobs(slices.Concat(c.Paths(), cfg.Files)); err != nil {
 		return nil, err
 	}
 	if err := cfg.DeadLinks(c.Destinations()); err != nil {
@@ -263,6 +266,9 @@ func (a *app) readConfig(root *os.Root) (*config.Config, error) {
 		name, read = a.config, func() ([]byte, error) { return source.ReadNamed(a.config) }
 	}
 	content, err := read()
+	if a.proposed != nil {
+		content, err = a.proposed, nil
+	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && a.config == "":
 		return config.Default(), nil

@@ -19,6 +19,8 @@ import (
 
 // A Config is the effective configuration of one run.
 type Config struct {
+	// File is the name of the configuration file, or "" if there isn't one.
+	File string
 	// Collections are globs of the documents, relative to the root. The part
 	// before the first wildcard is the collection's folder.
 	Collections []string
@@ -61,8 +63,8 @@ type Config struct {
 	Origins map[string]string
 	// Outdated are the places that use old names of rules, with the current ones.
 	Outdated []*Error
-	// Plain says that the tree has neither a configuration nor principles: see
-	// [Markdown].
+	// Plain says that the tree is plain Markdown, without principles: see
+	// [Config.UsePlain].
 	Plain bool
 	// Corpora are the folders of a plain tree that are corpora of their own.
 	Corpora []string
@@ -184,11 +186,15 @@ func Default() *Config {
 	}
 }
 
-// Markdown is the configuration of a tree that is no corpus: each of the files whose
-// name ends in .md is a document, but for those in the folders of corpora and of built
-// sites.
-func Markdown(files, corpora, sites []string) *Config {
-	c := Default()
+// HasLayout reports whether the configuration file says where the documents of a corpus are.
+func (c *Config) HasLayout() bool {
+	return slices.ContainsFunc([]string{"collections", "principles", "pages", "manifest", "roadmap", "phase"},
+		func(key string) bool { return c.Origins[key] != "" })
+}
+
+// UsePlain configures a tree that isn't a corpus. All its Markdown files are documents,
+// except those in the folders of corpora and built sites.
+func (c *Config) UsePlain(files, corpora, sites []string) {
 	c.Plain, c.Corpora, c.Files = true, corpora, files
 	c.Collections, c.Pages = []string{"**/*.md"}, nil
 	c.Manifest, c.Roadmap, c.Phase = "", "", "" // files of these names mean something else
@@ -204,7 +210,6 @@ func Markdown(files, corpora, sites []string) *Config {
 			c.listed[file] = true // "." is above all
 		}
 	}
-	return c
 }
 
 // pageSources are the endings of documents, and of other files that sites have pages of: a
@@ -214,7 +219,7 @@ var pageSources = []string{".md", ".mdx", ".markdown", ".ipynb", ".rst", ".adoc"
 // literal escapes what means something in a glob.
 var literal = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "{", `\{`)
 
-// Lists reports whether a file or folder may be read. Only [Markdown] leaves some out.
+// Lists reports whether a file or folder may be read. Only [Config.UsePlain] leaves some out.
 func (c *Config) Lists(name string) bool { return c.listed == nil || c.listed[name] }
 
 // ForAnyTree is the configuration for the same tree at another time, of which nobody has

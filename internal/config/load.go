@@ -65,7 +65,7 @@ func Parse(name string, content []byte, known Known) (*Config, error) {
 	if err != nil {
 		return nil, syntaxError(name, err)
 	}
-	c.didYouMean = known.DidYouMean
+	c.File, c.didYouMean = name, known.DidYouMean
 	r := &reader{file: name, config: c, known: known}
 	for i, doc := range file.Docs {
 		if doc.Body == nil {
