@@ -8,7 +8,7 @@ import (
 	"atelier/internal/source"
 )
 
-// evident are the items that a diff shows evidence for.
+// evident returns the items that a diff shows evidence for.
 func (a *app) evident(o *opened, items []*review.Item, name string) ([]*review.Item, error) {
 	diff, err := a.readDiff(name)
 	if err != nil {
@@ -18,11 +18,11 @@ func (a *app) evident(o *opened, items []*review.Item, name string) ([]*review.I
 	if len(faults) > 0 {
 		a.warn("%s can't be used: run atelier check", source.Count(len(faults), "pattern"))
 	}
-	found := diff.Find(patterns)
-	if len(found) == 0 {
+	found, err := diff.Find(patterns)
+	if err == nil && len(found) == 0 {
 		a.note("nothing to check in this change")
 	}
-	return found, nil
+	return found, err
 }
 
 func (a *app) readDiff(name string) (*review.Diff, error) {

@@ -1,154 +1,193 @@
 package review
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
-	"sort"
+	"slices"
 	"strings"
 
 	"github.com/bluekeyes/go-gitdiff/gitdiff"
 )
 
-// MaxDiff is the size of the largest diff that is read, in bytes.
-const MaxDiff = 4 << 20
+// Limits on a diff.
+const (
+	maxDiff      = 4 << 20 // bytes
+	maxDiffLines = 100_000
+	maxDiffFiles = 3000
+	longestLine  = 1000 // bytes; longer lines are generated, so they are ignored
+	longestPath  = 300  // bytes; of a longer path, only the end decides the kind of file
+)
 
-// longestLine is the length of the longest line that counts, in bytes. People write shorter ones.
-const longestLine = 1000
+// tooLarge returns the error for a diff that exceeds a limit.
+func tooLarge(problem string, args ...any) error {
+	return fmt.Errorf("the diff %s: leave out generated files, for example with git diff -- . ':(exclude)vendor'", fmt.Sprintf(problem, args...))
+}
 
-// ErrDiffTooLarge is returned for a diff of more than [MaxDiff].
-var ErrDiffTooLarge = fmt.Errorf("the diff is larger than %d MiB: leave out generated files, for example with git diff -- . ':(exclude)vendor'", MaxDiff>>20)
-
-// A Diff has the files of a change that people write and review.
+// A Diff contains the files of a change that people write and review.
 type Diff struct {
-	files []*changedFile
+	files         []*changedFile
+	before, after side
 }
 
 type changedFile struct {
 	path  string
 	hunks []hunk
-	kinds map[string]bool // the answers of is
+	kinds map[string]bool // cached results of is
 }
 
 // A hunk is a part of a file, before and after the change.
-type hunk struct{ before, after side }
+type hunk struct{ before, after lineRange }
 
-// A side is the text of a hunk before or after the change.
+// A lineRange is the lines of a side from start up to, but without, end.
+type lineRange struct {
+	*side
+	start, end int
+}
+
+// A side contains the lines of all hunks before or after the change, except blank lines.
 type side struct {
-	text  string
-	lower string // to look for words quickly
 	lines []line
+	index []*pairIndex // one per chunk
 }
 
 type line struct {
-	end     int // offset after it
+	text    string
 	number  int
 	changed bool
-	comment bool // the whole line is one
+	comment bool
+	indent  int
+	parent  int // index of the closest line above with less indentation, or -1
+	end     int // index after the lines that are indented below this one
 }
 
 // ReadDiff reads a unified diff, as git diff prints it.
 func ReadDiff(r io.Reader) (*Diff, error) {
-	limited := &io.LimitedReader{R: r, N: MaxDiff + 1}
-	files, preamble, err := gitdiff.Parse(limited)
-	if limited.N <= 0 {
-		return nil, ErrDiffTooLarge
-	}
+	text, err := io.ReadAll(io.LimitReader(r, maxDiff+1))
 	if err != nil {
-		return nil, fmt.Errorf("the diff is broken: %s; create it again with git diff", strings.TrimPrefix(err.Error(), "gitdiff: "))
+		return nil, fmt.Errorf("cannot read the diff: %w", err)
 	}
-	if len(files) == 0 && strings.TrimSpace(preamble) != "" {
-		return nil, errors.New("the input isn't a diff; create one with git diff")
+	if len(text) > maxDiff || bytes.Count(text, []byte("\n")) > maxDiffLines {
+		return nil, tooLarge("is larger than %d MiB or %d lines", maxDiff>>20, maxDiffLines)
+	}
+	// The parser would decompress binary patches, however large they become.
+	text = bytes.ReplaceAll(text, []byte("\nGIT binary patch\n"), []byte("\nBinary files differ\n"))
+	files, preamble, err := gitdiff.Parse(bytes.NewReader(text))
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("the diff is broken: %s; create it again with git diff", shorten(strings.TrimPrefix(err.Error(), "gitdiff: ")))
+	case len(files) == 0 && strings.TrimSpace(preamble) != "":
+		return nil, errors.New("the input isn't a diff; create one with git diff --no-color")
+	case len(files) > maxDiffFiles:
+		return nil, tooLarge("has more than %d files", maxDiffFiles)
 	}
 	d := &Diff{}
 	for _, f := range files {
-		if f := newFile(f); len(f.hunks) > 0 {
-			d.files = append(d.files, f)
-		}
+		d.add(f)
 	}
+	d.before.buildIndex()
+	d.after.buildIndex()
 	return d, nil
 }
 
-// generated is how programs mark the files that they write.
-var generated = regexp.MustCompile(`(?i)code generated .*do not edit|@generated|auto[- ]?generated (by|file|from)`)
-
-// newFile has no hunks if nobody reviews the file.
-func newFile(f *gitdiff.File) *changedFile {
-	out := newPath(cmp.Or(f.NewName, f.OldName))
-	out.kinds["new"], out.kinds["edited"] = f.IsNew, !f.IsNew
-	if out.is(skippedFiles) {
-		return out
+// add adds a file, unless there is nothing to review in it.
+func (d *Diff) add(f *gitdiff.File) {
+	file := newPath(cmp.Or(f.NewName, f.OldName))
+	file.kinds["new"], file.kinds["edited"] = f.IsNew, !f.IsNew
+	if len(f.TextFragments) == 0 || file.is(skippedFiles) || isGenerated(f.TextFragments[0]) {
+		return
 	}
 	for _, fragment := range f.TextFragments {
-		h := newHunk(fragment, out.is(docFiles))
-		if generated.MatchString(h.after.text[:min(len(h.after.text), longestLine)]) {
-			out.hunks = nil
-			break
+		if withoutFormat(fragment, gitdiff.OpAdd) != withoutFormat(fragment, gitdiff.OpDelete) {
+			file.hunks = append(file.hunks, hunk{
+				d.before.add(fragment, gitdiff.OpDelete, int(fragment.OldPosition), file.is(docFiles)),
+				d.after.add(fragment, gitdiff.OpAdd, int(fragment.NewPosition), file.is(docFiles)),
+			})
 		}
-		out.hunks = append(out.hunks, h)
 	}
-	return out
+	if len(file.hunks) > 0 {
+		d.files = append(d.files, file)
+	}
 }
 
 func newPath(path string) *changedFile { return &changedFile{path: path, kinds: map[string]bool{}} }
 
-func newHunk(f *gitdiff.TextFragment, docs bool) hunk {
-	before, after := sideBuilder{number: int(f.OldPosition), docs: docs}, sideBuilder{number: int(f.NewPosition), docs: docs}
+// isGenerated reports whether a hunk starts with the mark of a generated file.
+func isGenerated(f *gitdiff.TextFragment) bool {
+	for _, l := range f.Lines[:min(len(f.Lines), 10)] {
+		text := strings.ToLower(l.Line)
+		for _, mark := range []string{"do not edit", "@generated", "auto-generated", "autogenerated"} {
+			if isComment(strings.TrimSpace(text)) && strings.Contains(text, mark) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isComment reports whether a text starts like a comment in most languages.
+func isComment(text string) bool {
+	return slices.ContainsFunc([]string{"//", "/*", "{/*", "* ", "*/", "<!--", "# ", "-- "}, func(start string) bool { return strings.HasPrefix(text, start) })
+}
+
+// withoutFormat returns one side of a hunk without the characters that formatters change.
+func withoutFormat(f *gitdiff.TextFragment, changed gitdiff.LineOp) string {
+	var b strings.Builder
 	for _, l := range f.Lines {
-		if l.Op != gitdiff.OpAdd {
-			before.add(l.Line, l.Op == gitdiff.OpDelete)
+		if l.Op != changed && l.Op != gitdiff.OpContext {
+			continue
 		}
-		if l.Op != gitdiff.OpDelete {
-			after.add(l.Line, l.Op == gitdiff.OpAdd)
-		}
-	}
-	return hunk{before.side(), after.side()}
-}
-
-// sideBuilder joins the lines of a side.
-type sideBuilder struct {
-	text   strings.Builder
-	lines  []line
-	number int
-	docs   bool // there are no comments
-}
-
-// commentLine matches a line that is a comment, in most languages.
-var commentLine = regexp.MustCompile(`^\s*(//|/\*|\*[ /]|<!--|# |-- )`)
-
-func (b *sideBuilder) add(text string, changed bool) {
-	if text = strings.TrimRight(text, "\r\n"); len(text) > longestLine {
-		text = ""
-	}
-	b.text.WriteString(text)
-	b.text.WriteByte('\n')
-	b.lines = append(b.lines, line{b.text.Len(), b.number, changed, !b.docs && commentLine.MatchString(text)})
-	b.number++
-}
-
-func (b *sideBuilder) side() side {
-	return side{b.text.String(), strings.ToLower(b.text.String()), b.lines}
-}
-
-// firstChanged is the index of the first changed line that a match is in, or -1. Comments
-// count only if they are wanted.
-func (s *side) firstChanged(start, end int, comments bool) int {
-	i := sort.Search(len(s.lines), func(i int) bool { return s.lines[i].end > start })
-	for ; i < len(s.lines) && (i == 0 || s.lines[i-1].end < end); i++ {
-		if s.lines[i].changed && (comments || !s.lines[i].comment) && strings.TrimSpace(s.textOf(i)) != "" {
-			return i
+		for _, c := range []byte(l.Line) {
+			switch c {
+			case ' ', '\t', '\r', '\n', '"', '\'', ',', ';', '(', ')':
+			default:
+				b.WriteByte(c)
+			}
 		}
 	}
-	return -1
+	return b.String()
 }
 
-// textOf is the text of a line by its index.
-func (s *side) textOf(i int) string {
-	start := 0
-	if i > 0 {
-		start = s.lines[i-1].end
+// add adds one side of a hunk. Its first line is the enclosing function that git names in the header.
+func (s *side) add(f *gitdiff.TextFragment, changed gitdiff.LineOp, number int, docs bool) lineRange {
+	start, fenced := len(s.lines), false
+	s.lines = append(s.lines, line{text: shorten(f.Comment)})
+	for _, l := range f.Lines {
+		if l.Op != changed && l.Op != gitdiff.OpContext {
+			continue
+		}
+		text := strings.TrimRight(l.Line, " \t\r\n")
+		code := strings.TrimLeft(text, " \t")
+		indent := len(text) - len(code)
+		if docs && strings.HasPrefix(code, "```") {
+			fenced = code != "```"
+		} else if fenced {
+			indent++ // a code block is inside its opening fence
+		}
+		if code != "" && len(text) <= longestLine {
+			s.lines = append(s.lines, line{text: text, number: number, changed: l.Op == changed, comment: !docs && isComment(code), indent: indent})
+		}
+		number++
 	}
-	return s.text[start : s.lines[i].end-1]
+	s.nest(start)
+	return lineRange{s, start, len(s.lines)}
+}
+
+// nest sets the parent and the end of each line of the last hunk.
+func (s *side) nest(start int) {
+	open := -1
+	for i := start; i < len(s.lines); i++ {
+		l := &s.lines[i]
+		// The end of a wrapped signature, and a brace on its own line, continue the line above.
+		if code := strings.TrimSpace(l.text); code == "{" || strings.HasPrefix(code, ")") {
+			l.indent++
+		}
+		for open >= 0 && s.lines[open].indent >= l.indent {
+			s.lines[open].end = i
+			open = s.lines[open].parent
+		}
+		l.parent, l.end, open = open, len(s.lines), i
+	}
 }

@@ -2,11 +2,12 @@ package review
 
 import (
 	_ "embed"
+	"path"
 	"slices"
 	"strings"
 	"sync"
 
-	"github.com/goccy/go-yaml"
+	"gopkg.in/yaml.v2"
 
 	"atelier/internal/config"
 )
@@ -51,7 +52,7 @@ func (f *changedFile) is(word string) bool {
 		if globs == nil {
 			globs = []string{word}
 		}
-		fits = config.Match(globs, f.path)
+		fits = slices.ContainsFunc(globs, f.matches)
 		f.kinds[word] = fits
 	}
 	return fits
@@ -62,4 +63,17 @@ func (f *changedFile) isAny(texts []string) bool {
 	return slices.ContainsFunc(texts, func(text string) bool {
 		return !slices.ContainsFunc(strings.Fields(text), func(word string) bool { return !f.is(word) })
 	})
+}
+
+// matches reports whether the path of a file matches a glob.
+func (f *changedFile) matches(glob string) bool {
+	name := f.path[max(0, len(f.path)-longestPath):]
+	// Most globs list extensions. The general matcher tries each one at each position of the path.
+	if list, ok := strings.CutPrefix(glob, "**/*.{"); ok && strings.IndexAny(list, `.*?/[{}\`) == len(list)-1 && list != "" {
+		return slices.Contains(strings.Split(list[:len(list)-1], ","), strings.TrimPrefix(path.Ext(name), "."))
+	}
+	if base, ok := strings.CutPrefix(glob, "**/"); ok && !strings.Contains(base, "/") {
+		glob, name = base, path.Base(name)
+	}
+	return config.Match([]string{glob}, name)
 }

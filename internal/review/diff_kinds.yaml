@@ -12,16 +12,17 @@ skipped:
   - "**/{db/schema.rb,structure.sql,schema.rs}"
   - "**/{proto,protobuf,generated,__generated__}/**/*.{ts,js,py}"
   - "**/{down,*.down,*_down}.sql"
-  - "**/{CHANGELOG,CHANGES,HISTORY}*"
+  - "**/{CHANGELOG,ChangeLog,CHANGES,HISTORY}*"
 program:
   - "**/*.{go,py,rs,ts,tsx,mts,cts,js,jsx,mjs,cjs,vue,svelte,java,kt,kts,scala,groovy,rb,rake,php,cs,fs,swift,c,h,cc,cpp,hpp,m,mm,ex,exs,erl,clj,dart,lua,pl,r,jl,sh,bash,zsh,ps1,sql,erb,html,htm}"
 tests:
   - "**/{test,tests,spec,specs,__tests__,__mocks__,e2e,testdata,testing,fixtures,cypress,playwright}/**"
   - "**/*{.,_,-}{test,tests,spec,e2e}.*"
-  - "**/{test_*,conftest}.py"
+  - "**/{test_*,tests,conftest}.py"
+  - "**/tests.rs"
   - "**/*{Test,Tests,IT,Spec,TestCase}.{java,kt,scala,groovy,cs,php,swift}"
 migration:
-  - "**/{migrations,migration,migrate,flyway,liquibase,changelog}/**/*.{sql,py,rb,ts,js,go,php,java,cs,xml,yaml,yml,ex,exs,rs}"
+  - "**/{migrations,migration,migrate,alembic,flyway,liquibase,changelog}/**/*.{sql,py,rb,ts,js,go,php,java,cs,xml,yaml,yml,ex,exs,rs}"
 interface:
   - "**/*.{tsx,jsx,vue,svelte,html,htm,erb,hbs,ejs,twig,jinja,jinja2,j2,cshtml,razor,heex,leex,gohtml,tmpl,astro,haml,slim}"
   - "**/*.blade.php"
@@ -42,7 +43,7 @@ manifest:
 terraform:
   - "**/*.{tf,tofu}"
 docs:
-  - "**/*.{md,mdx,rst,adoc,txt}"
+  - "**/*.{md,mdx,rst,adoc}"
 go: ["**/*.go"]
 python: ["**/*.py"]
 rust: ["**/*.rs"]

@@ -32,7 +32,7 @@ Nobody loses one.
 const patterns = `
 a/P1/call-without-limit:
   files: code
-  when: 'fetch\(|load\('
+  when: 'fetch\('
   unless: timeout
   match: fetch(url)
   look: the client
@@ -40,7 +40,8 @@ a/P1/call-without-limit:
   fine: it has a limit
 a/P2/error-nobody-handles:
   files: code
-  when: 'catch \{\s*(?P<here>\})'
+  when: 'catch \{'
+  then: '\A\}'
   match: "try { a() } catch {\n}"
   look: the caller
   breach: it goes on
@@ -48,7 +49,7 @@ a/P2/error-nobody-handles:
   same: [a/P2/error-is-only-printed]
 a/P2/error-is-only-printed:
   files: code
-  when: 'catch|load\('
+  when: 'catch'
   match: "catch"
   look: the log
   breach: nobody reads it
@@ -58,7 +59,7 @@ a/P2/test-without-purpose:
   when: '^test\('
   match: test(
   removed: true
-  weak: true
+  common: true
   look: the promise
   breach: it still holds
   fine: it is gone
@@ -82,8 +83,12 @@ func find(t *testing.T, diff string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	items, err := d.Find(known)
+	if err != nil {
+		t.Fatal(err)
+	}
 	var out []string
-	for _, i := range d.Find(known) {
+	for _, i := range items {
 		out = append(out, i.ID+" "+i.Evidence.Path+": "+i.Evidence.Text)
 	}
 	return out
@@ -123,10 +128,10 @@ func TestFind(t *testing.T) {
 		"two items that say the same": {
 			edit("a.ts", " a\n+} catch {\n+  }\n"), []string{"a/P2/error-is-only-printed a.ts: } catch {"},
 		},
-		"two items about one line": {edit("a.ts", " a\n+load(url)\n"), []string{"a/P1/call-without-limit a.ts: load(url)"}},
-		"a removed test":           {edit("a.test.ts", " a\n-test(one)\n"), []string{"a/P2/test-without-purpose a.test.ts: test(one)"}},
-		"weak evidence beside strong": {
-			edit("a.test.ts", " a\n-test(one)\n") + edit("b.ts", " a\n+fetch(url)\n"), []string{"a/P1/call-without-limit b.ts: fetch(url)"},
+		"a formatted call": {edit("a.ts", "-fetch ('a')\n+fetch(\"a\");\n"), nil},
+		"a removed test":   {edit("a.test.ts", " a\n-test(one)\n"), []string{"a/P2/test-without-purpose a.test.ts: test(one)"}},
+		"a common item comes last": {
+			edit("a.test.ts", " a\n-test(one)\n") + edit("b.ts", " a\n+fetch(url)\n"), []string{"a/P1/call-without-limit b.ts: fetch(url)", "a/P2/test-without-purpose a.test.ts: test(one)"},
 		},
 	} {
 		if diff := cmp.Diff(c.want, find(t, c.diff)); diff != "" {
@@ -136,11 +141,13 @@ func TestFind(t *testing.T) {
 }
 
 func TestReadHostileDiff(t *testing.T) {
-	endless := edit("a.ts", "+x\n") + strings.Repeat("x", MaxDiff)
+	endless := edit("a.ts", "+x\n") + strings.Repeat("x", maxDiff)
 	for name, c := range map[string]struct{ diff, want string }{
 		"a text":          {"hello\n", "isn't a diff"},
 		"binary":          {"\x00\x01\xff\n", "isn't a diff"},
 		"a broken hunk":   {"--- a/x\n+++ b/x\n@@ -1,5 +1,9 @@\n-a\n+b\n", "the diff is broken: line 4"},
+		"too many lines":  {strings.Repeat("\n", maxDiffLines+1), "100000 lines"},
+		"too many files":  {strings.Repeat(edit("a.ts", "+x\n"), maxDiffFiles+1), "more than 3000 files"},
 		"an endless line": {endless, "larger than 4 MiB"},
 	} {
 		if _, err := ReadDiff(strings.NewReader(c.diff)); err == nil || !strings.Contains(err.Error(), c.want) {
@@ -149,5 +156,65 @@ func TestReadHostileDiff(t *testing.T) {
 	}
 	if _, err := ReadDiff(strings.NewReader("")); err != nil {
 		t.Errorf("an empty diff: %v", err)
+	}
+}
+
+func TestConditions(t *testing.T) {
+	d, err := ReadDiff(strings.NewReader(`--- a/a.py
++++ b/a.py
+@@ -7,2 +7,9 @@ def sync(rows):
+     for row in rows:
++        if row.new:
++
++            # why
++            load(
++                row,
++            ).wait()
++    load(last)
+ def other():
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		pattern Pattern
+		want    []int
+	}{
+		"an unchanged loop":      {Pattern{When: "load", Inside: "for "}, []int{11}},
+		"the header of the hunk": {Pattern{When: "load", Inside: "def sync"}, []int{11, 14}},
+		"outside":                {Pattern{When: "load", Outside: "for "}, []int{14}},
+		"a wrapped call":         {Pattern{When: "load", Except: "wait"}, []int{14}},
+		"times":                  {Pattern{When: "if|load", Contains: "row", Times: 2}, []int{8}},
+		"then skips comments":    {Pattern{When: "if", Then: `\Aload`}, []int{8}},
+		"near":                   {Pattern{When: "if", Near: "(?i)OTHER"}, []int{8}},
+		"not near":               {Pattern{When: "if", Near: "missing"}, nil},
+		"comments are ignored":   {Pattern{When: "why"}, nil},
+		"an optional word":       {Pattern{When: "(zzz)?(qqq|last)+x*"}, []int{14}},
+	} {
+		var got []int
+		for _, e := range newSearch(maxSearchWork).places(&c.pattern, d.files, false) {
+			got = append(got, e.Line)
+		}
+		if diff := cmp.Diff(c.want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
+// The tests of patterns run without the index, so make sure that the index hides no match.
+func TestIndexKeepsMatches(t *testing.T) {
+	c := load(t, "../..")
+	patterns, _ := Patterns(c, Items(c))
+	if len(patterns) == 0 {
+		t.Fatal("the repository has no patterns")
+	}
+	s := newSearch(maxSearchWork)
+	for _, p := range patterns {
+		for _, text := range p.Match {
+			lines := p.example(text)
+			if lines.buildIndex(); len(s.find(p, lines)) == 0 {
+				t.Errorf("%s doesn't find %q", p.item.ID, text)
+			}
+		}
 	}
 }

@@ -1,118 +1,108 @@
 package review
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
-	"regexp/syntax"
 	"slices"
 	"strings"
 	"sync"
 
-	"github.com/goccy/go-yaml"
+	"github.com/bluekeyes/go-gitdiff/gitdiff"
+	"gopkg.in/yaml.v2"
 
 	"atelier/internal/corpus"
 	"atelier/internal/source"
 )
 
-// A Pattern says how the violation of an item looks in code.
+// A Pattern describes how the violation of an item looks in code. docs/review.md explains
+// the fields. In a file, their names are in lowercase.
 type Pattern struct {
-	// Files are the files that it is about: kinds and globs, all of which a file must fit.
-	Files several[string] `yaml:"files"`
-	// When matches the violation, Except the matches that are fine, and Unless what makes
-	// them fine elsewhere in the same hunk. They are regular expressions of Go, in which
-	// ^ and $ match at each line.
-	When   string `yaml:"when"`
-	Except string `yaml:"except"`
-	Unless string `yaml:"unless"`
-	// With and Without are kinds of files that the change has, or doesn't have, as well.
-	With    string `yaml:"with"`
-	Without string `yaml:"without"`
-	// Comments says that the pattern is also about lines that are comments.
-	Comments bool `yaml:"comments"`
-	// Renewed says that a changed line counts even if the pattern found the old one, too.
-	Renewed bool `yaml:"renewed"`
-	// Least is the number of places that a change must have; 0 means one.
-	Least int `yaml:"least"`
-	// Removed says that the code disappears, and Weak that the item is left out if the
-	// change has stronger evidence for others.
-	Removed bool `yaml:"removed"`
-	Weak    bool `yaml:"weak"`
-	// Match and Not are its tests: code that it finds, and code that it doesn't.
-	Match several[string] `yaml:"match"`
-	Not   several[string] `yaml:"not"`
-	// Look says where to look outside the diff, Breach and Fine what decides.
-	Look   string `yaml:"look"`
-	Breach string `yaml:"breach"`
-	Fine   string `yaml:"fine"`
-	// Same are the ids of items that say the same in other domains.
-	Same []string `yaml:"same"`
+	Files         several[string] // kinds and globs
+	With, Without string          // kinds of files that the change must have, or must not have
 
-	item                 *Item
-	when, except, unless *regexp.Regexp // nil for none
-	words                [][]string     // see [literals]
-	size                 int            // of the expressions, without repetitions
-	fault                error          // of its fields, expressions, or tests
+	// Regular expressions. In each pair, the first must match and the second must not.
+	When             string // a changed line
+	Contains, Except string // this line and the lines that are indented below it
+	Inside, Outside  string // the lines below which it is indented
+	Near, Unless     string // the lines of its hunk
+	Then             string // the next lines, as one text
+
+	Times    int  // lines that Contains must match
+	Least    int  // places that a change must have
+	Comments bool // When also matches comments
+	Renewed  bool // a changed line counts even if the pattern also finds its old version
+	Removed  bool // the pattern is about removed lines
+	Common   bool // many changes match, so the item comes last
+
+	Match, Not         several[string] // tests
+	Look, Breach, Fine string          // advice for the reviewer
+	Same               []string        // ids of items with the same meaning
+
+	item  *Item
+	fault error
 }
 
-// several is a list in which one element can be written without the list.
+// several is a list. A single element can be written without brackets.
 type several[T any] []T
 
 // UnmarshalYAML reads both forms.
 func (s *several[T]) UnmarshalYAML(decode func(any) error) error {
-	var one T
-	err := decode(&one)
-	if err == nil {
-		*s = several[T]{one}
-		return nil
-	}
-	if decode((*[]T)(s)) == nil {
-		return nil
+	err := decode((*[]T)(s))
+	if *s == nil { // it isn't a list
+		*s = make([]T, 1)
+		return decode(&(*s)[0])
 	}
 	return err
 }
 
-// A PatternFault is what is wrong with a file of patterns, and where.
+// A PatternFault is a mistake in a pattern file.
 type PatternFault struct {
 	File *source.File
 	Span source.Span
 	Err  error
 }
 
-// Limits on patterns. Reading a file takes quadratic time, and a test takes as long as its
-// text times the expressions, in which a few letters can stand for thousands.
+// Limits on patterns. The work of a match is the length of the text times the size of the expression.
 const (
 	maxPatternFiles = 100
-	maxPatternFile  = 1 << 17 // bytes
-	maxExpression   = 10000   // nodes, without repetitions
-	maxWork         = 1 << 24 // of all tests of a file
+	maxPatternFile  = 1 << 17   // bytes
+	maxExpression   = 10000     // nodes
+	compileWork     = 40        // per node
+	maxTestWork     = 1 << 24   // per pattern file
+	maxSearchWork   = 1<<31 - 1 // per diff
 )
 
-// Patterns are the patterns of a corpus by file and item. A pattern with a fault is left out.
+// Patterns returns the patterns of a corpus, without those that have a wrong field or item.
+// It doesn't look at their expressions and tests.
 func Patterns(c *corpus.Corpus, items []*Item) ([]*Pattern, []*PatternFault) {
+	return loadPatterns(c, items, readSet)
+}
+
+// CheckPatterns returns all mistakes in the patterns of a corpus, including failed tests.
+func CheckPatterns(c *corpus.Corpus, items []*Item) []*PatternFault {
+	_, faults := loadPatterns(c, items, testedSet)
+	return faults
+}
+
+func loadPatterns(c *corpus.Corpus, items []*Item, read func(*source.File) *patternSet) (out []*Pattern, faults []*PatternFault) {
 	byID := map[string]*Item{}
 	for _, i := range items {
 		byID[i.ID] = i
 	}
-	var out []*Pattern
-	var faults []*PatternFault
 	for n, file := range c.Patterns {
 		if n == maxPatternFiles {
-			faults = append(faults, &PatternFault{File: file, Err: fmt.Errorf("there are more than %d files of patterns: join some", maxPatternFiles)})
+			faults = append(faults, &PatternFault{File: file, Err: fmt.Errorf("there are more than %d pattern files: merge some", maxPatternFiles)})
 			break
 		}
-		s := tested(file)
+		s := read(file)
 		if s.fault != nil {
 			faults = append(faults, &PatternFault{file, s.span, s.fault})
 		}
 		for _, id := range slices.Sorted(maps.Keys(s.patterns)) {
 			for _, p := range s.patterns[id] {
-				err := p.fault
-				if err == nil {
-					err = p.connect(id, byID)
-				}
-				if err != nil {
+				if err := cmp.Or(p.fault, p.connect(id, byID)); err != nil {
 					faults = append(faults, &PatternFault{file, keySpan(file, id), err})
 					continue
 				}
@@ -123,59 +113,71 @@ func Patterns(c *corpus.Corpus, items []*Item) ([]*Pattern, []*PatternFault) {
 	return out, faults
 }
 
-// A patternSet is what a file says, apart from the items of the corpus.
+// A patternSet is the content of a pattern file.
 type patternSet struct {
 	text     string
 	patterns map[string]several[Pattern]
-	fault    error // of the file as a whole
+	fault    error // of the whole file
 	span     source.Span
 }
 
-// sets are the last sets by path, since the preview and the tests check a corpus many times.
-var sets sync.Map
+// testedSets caches the last set of each path, because the preview checks a corpus many times.
+var testedSets sync.Map
 
-// tested is the set of a file, with its patterns compiled and tested.
-func tested(file *source.File) *patternSet {
-	if known, ok := sets.Load(file.Path); ok && known.(*patternSet).text == file.Text {
+// testedSet reads a file and runs its tests.
+func testedSet(file *source.File) *patternSet {
+	if known, ok := testedSets.Load(file.Path); ok && known.(*patternSet).text == file.Text {
 		return known.(*patternSet)
 	}
-	s := &patternSet{text: file.Text}
-	s.patterns, s.span, s.fault = readPatterns(file)
-	work := 0
-	for _, patterns := range s.patterns {
-		for i := range patterns {
-			p := &patterns[i]
-			if p.fault = p.compile(); p.fault != nil {
-				continue
+	set, s := readSet(file), newSearch(maxTestWork)
+	for _, id := range slices.Sorted(maps.Keys(set.patterns)) {
+		for i := range set.patterns[id] {
+			if p := &set.patterns[id][i]; p.fault == nil && s.budget >= 0 {
+				p.fault = s.test(p)
 			}
-			if work += p.work(); work > maxWork {
-				p.fault = errors.New("the tests take too long: shorten them, or repeat less in the expressions")
-				continue
-			}
-			p.fault = p.test()
 		}
 	}
-	sets.Store(file.Path, s)
+	testedSets.Store(file.Path, set)
+	return set
+}
+
+func readSet(file *source.File) *patternSet {
+	s := &patternSet{text: file.Text}
+	if len(file.Text) > maxPatternFile {
+		s.fault = fmt.Errorf("the file is longer than %d bytes: split it", maxPatternFile)
+	} else if err := yaml.UnmarshalStrict([]byte(file.Text), &s.patterns); err != nil {
+		s.patterns = nil
+		s.span, s.fault = yamlFault(file, err)
+	}
+	for _, patterns := range s.patterns {
+		for i := range patterns {
+			p, first := &patterns[i], patterns[0]
+			p.Look, p.Breach, p.Fine = cmp.Or(p.Look, first.Look), cmp.Or(p.Breach, first.Breach), cmp.Or(p.Fine, first.Fine)
+			if p.Same == nil {
+				p.Same = first.Same
+			}
+			p.fault = p.checkFields()
+		}
+	}
 	return s
 }
 
-// readPatterns reads a file of patterns by the ids of their items. An error has a place.
-func readPatterns(file *source.File) (out map[string]several[Pattern], at source.Span, err error) {
-	if len(file.Text) > maxPatternFile {
-		return nil, at, fmt.Errorf("the file is longer than %d bytes: split it", maxPatternFile)
+// yamlFault returns the place and the message of a YAML error, without the names of Go types.
+func yamlFault(file *source.File, err error) (source.Span, error) {
+	message, line := strings.TrimPrefix(err.Error(), "yaml: "), 1
+	if wrong, ok := errors.AsType[*yaml.TypeError](err); ok {
+		message = wrong.Errors[0]
 	}
-	if deep := source.YAMLTooDeep(file.Text); deep >= 0 {
-		return nil, source.Span{Start: deep, End: deep}, errors.New("the file is nested too deeply")
+	if _, err := fmt.Sscanf(message, "line %d:", &line); err == nil {
+		_, message, _ = strings.Cut(message, ": ")
 	}
-	if strings.TrimSpace(file.Text) == "" {
-		return nil, at, nil
+	message, _, _ = strings.Cut(message, " in type ")
+	if field, unknown := strings.CutSuffix(message, " not found"); unknown {
+		message = fmt.Sprintf("unknown field %q", strings.TrimPrefix(field, "field "))
+	} else if strings.HasPrefix(message, "cannot unmarshal") {
+		message = "the value has the wrong type"
 	}
-	err = yaml.NewDecoder(strings.NewReader(file.Text), yaml.Strict()).Decode(&out)
-	var fault yaml.Error
-	if errors.As(err, &fault) && fault.GetToken() != nil && fault.GetToken().Position != nil {
-		return nil, file.LineSpan(fault.GetToken().Position.Line), errors.New(fault.GetMessage())
-	}
-	return out, at, err
+	return file.LineSpan(min(line, file.Line(len(file.Text)))), errors.New(message)
 }
 
 // keySpan is the place of a top-level key.
@@ -195,113 +197,48 @@ func (p *Pattern) connect(id string, items map[string]*Item) error {
 	return nil
 }
 
-// compile checks the fields of a pattern and compiles its expressions.
-func (p *Pattern) compile() error {
+// checkFields reports a missing field or an unknown kind of file.
+func (p *Pattern) checkFields() error {
 	for _, text := range append([]string{p.With, p.Without}, p.Files...) {
 		for word := range strings.FieldsSeq(text) {
 			if !isKnownKind(word) {
-				return &UnknownError{What: "kind of files", Name: word, Candidates: slices.Sorted(maps.Keys(kinds()))}
+				return &UnknownError{What: "kind of file", Name: word, Candidates: append(slices.Sorted(maps.Keys(kinds())), codeFiles)}
 			}
 		}
 	}
-	for _, field := range [][2]string{{"files", strings.Join(p.Files, "")}, {"when", p.When}, {"match", strings.Join(p.Match, "")}, {"look", p.Look}, {"breach", p.Breach}, {"fine", p.Fine}} {
+	for _, field := range [][2]string{{"files", cmp.Or(p.Files...)}, {"when", p.When}, {"match", cmp.Or(p.Match...)}, {"look", p.Look}, {"breach", p.Breach}, {"fine", p.Fine}} {
 		if strings.TrimSpace(field[1]) == "" {
 			return fmt.Errorf("the pattern has no %q", field[0])
 		}
 	}
-	return errors.Join(p.expression(p.When, &p.when), p.expression(p.Except, &p.except), p.expression(p.Unless, &p.unless))
+	return nil
 }
 
-// expression compiles one expression, "" for none.
-func (p *Pattern) expression(text string, to **regexp.Regexp) error {
-	if text == "" {
-		return nil
+// test compiles the expressions of a pattern and runs its tests.
+func (s *search) test(p *Pattern) error {
+	s.err = nil
+	for _, text := range []string{p.When, p.Contains, p.Except, p.Inside, p.Outside, p.Near, p.Unless, p.Then} {
+		s.compile(s.expression(text))
 	}
-	text = "(?m)" + text
-	tree, err := syntax.Parse(text, syntax.Perl)
-	if err != nil {
-		return err
-	}
-	tree = tree.Simplify()
-	size := nodes(tree)
-	if p.size += size; size > maxExpression {
-		return errors.New("the expression is too large: repeat less in it")
-	}
-	if to == &p.when {
-		p.words = literals(tree)
-	}
-	*to, err = regexp.Compile(text)
-	return err
-}
-
-// nodes is the size of an expression.
-func nodes(e *syntax.Regexp) int {
-	n := 1 + len(e.Rune)
-	for _, sub := range e.Sub {
-		n += nodes(sub)
-	}
-	return n
-}
-
-// work is about how long the tests take: the length of their texts times that of the
-// expressions without repetitions.
-func (p *Pattern) work() int {
-	return p.size * (1 + len(strings.Join(p.Match, "")) + len(strings.Join(p.Not, "")))
-}
-
-// test runs the tests of a pattern.
-func (p *Pattern) test() error {
-	for _, text := range p.Match {
-		if !p.finds(text) {
+	for n, text := range slices.Concat(p.Match, p.Not) {
+		found := s.spend(len(text)) && len(s.find(p, p.example(text))) > 0
+		switch {
+		case s.err != nil:
+			return s.err
+		case !found && n < len(p.Match):
 			return fmt.Errorf("the pattern doesn't find its test %q", shorten(text))
-		}
-	}
-	for _, text := range p.Not {
-		if p.finds(text) {
+		case found && n >= len(p.Match):
 			return fmt.Errorf("the pattern finds %q, which is listed under \"not\"", shorten(text))
 		}
 	}
 	return nil
 }
 
-func (p *Pattern) finds(text string) bool {
-	b := sideBuilder{}
+// example turns the text of a test into a hunk of added lines.
+func (p *Pattern) example(text string) lineRange {
+	var f gitdiff.TextFragment
 	for line := range strings.Lines(text) {
-		b.add(line, true)
+		f.Lines = append(f.Lines, gitdiff.Line{Op: gitdiff.OpAdd, Line: line})
 	}
-	after := b.side()
-	return len(p.matches(&after)) > 0
-}
-
-// literals are sets of texts in lower case: each match of an expression has a text of each set.
-// To look for them is much faster than to match.
-func literals(e *syntax.Regexp) [][]string {
-	switch e.Op {
-	case syntax.OpLiteral:
-		return [][]string{{strings.ToLower(string(e.Rune))}}
-	case syntax.OpCapture, syntax.OpPlus:
-		return literals(e.Sub[0])
-	case syntax.OpConcat:
-		var all [][]string
-		for _, sub := range e.Sub {
-			all = append(all, literals(sub)...)
-		}
-		return all
-	case syntax.OpAlternate:
-		var any []string
-		for _, sub := range e.Sub {
-			sets := literals(sub)
-			if len(sets) == 0 {
-				return nil
-			}
-			any = append(any, slices.MaxFunc(sets, func(a, b []string) int { return shortest(a) - shortest(b) })...)
-		}
-		return [][]string{any}
-	}
-	return nil
-}
-
-// shortest is the length of the shortest of some words.
-func shortest(words []string) int {
-	return len(slices.MinFunc(words, func(a, b string) int { return len(a) - len(b) }))
+	return new(side).add(&f, gitdiff.OpAdd, 1, slices.Contains(strings.Fields(p.Files[0]), docFiles))
 }

@@ -1,93 +1,12 @@
-api/P4/offset-paging:
-  files: code
-  when: '\bOFFSET\s*(\$|\?|:|%|\{|@|#)|\b(With|set|Set)?Offset\(((\w+\.)?\w*([oO]ffset|[pP]age|[sS]kip)|\()|\.offset\((\w*([oO]ffset|[pP]age|[sS]kip)|\(|\d)|\bskip:\s*(\(|page|offset|\w+ \*)|\.skip\((\(|page|offset)|\boffset: (\(|page|offset\b)|PageRequest\.of\([a-z]'
-  match:
-    - 'SELECT * FROM t LIMIT 50 OFFSET $1'
-    - 'skip: (page - 1) * limit'
-  not: 'className="ring-offset-2"'
-  look: the size of the table, and what a client sees while rows arrive
-  breach: deep pages are slow, and rows appear twice or never
-  fine: the list is short, or the page is addressed by a key
-
-api/P4/list-operation-without-maximum-page-size:
-  - files: code
-    when: '(?i)\b(query|args|params|GET|searchParams|QueryParam|FormValue)[.\[(][^\n]{0,12}\b(limit|per_?page|page_?size)\b|\b(limit|page_?size|per_?page): (z\.(coerce\.)?number\(\)|int = )'
-    unless: '(?i)\.max\(|max_?(limit|page|per)|Math\.min|\bmin\(|clamp|le='
-    match: 'const limit = Number(req.query.limit)'
-    look: the largest value that the server accepts
-    breach: one request can ask for everything
-    fine: a maximum is enforced on each path
-  - files: code
-    when: '(?i:^[ \t]*(this\.)?(app|router|r|g|api|\w*router)\.get\(\s*[''"`][^''"`\n]*/[a-z-]+s[''"`]|^[ \t]*@(router|app|api)\.get\([''"][^''"\n]*/[a-z-]+s/?[''"]|^[ \t]*@Get\([''"]?\w*s?[''"]?\)\n[^\n]*\n?[^\n]*\b(get|find|list)(All|\w+s)\(|\.findMany\(\{?\s*\)|\.findAll\(\))'
-    unless: '(?i)limit|page|offset|cursor|take|stats|status|settings|first'
-    match: 'router.get("/me/orders", list)'
-    not: 'router.get("/me/orders/:id", show)'
-    look: how many rows the answer can have after some years
-    breach: nothing limits them
-    fine: there can only be a few
-
-api/P3/error-whose-only-machine-readable-part:
-  files: code
-  when: 'new (Http|BadRequest|Forbidden|NotFound|Conflict)Exception\(|\.status\((4\d\d|5\d\d)\)\.(json|send)\(\{?\s*(message|error|msg|detail)?:?\s*[\''"`]|HTTPException\([^\n]*detail=|http\.Error\(w, "|\babort\(4\d\d, |NextResponse\.json\(\{ (error|message): |[^t]Response\.json\(\{ (error|message): |render json: \{ ?(error|message)|(BadRequest|NotFound|Forbidden|Conflict|Unprocessable\w*)\([^\n\"`]*(errors\.New\(|fmt\.Errorf\(|, ?[\''\"`])|\.(BadRequest|NotFound|Forbidden|Conflict|Unauthorized)Error\(\s*[\''\"`]|gin\.H\{"(error|message)"|ResponseStatusException\(|echo\.NewHTTPError\(|(BadRequest|NotFound|Forbidden)Exception\([\''"`]|\bbad_request\('
-  unless: '(?i)\bcode: [\''"]|"code"'
-  match:
-    - 'return res.status(400).json({ message: "Name is missing" })'
-    - 'raise HTTPException(status_code=400, detail="bad")'
-  look: how a program tells this error from others with the same status
-  breach: it must read the sentence
-  fine: the body has a stable code
-
-api/P3/field-errors-reported-one-at-time:
-  files: code
-  when: '(?:status\(400\)|HTTPException\([^\n]*400[^\n]*[\''\"]|BadRequest\(|abort\(400|StatusBadRequest|[{(]\s*status: 400)[^\n]*\n(?:[^\n]*\n){0,8}?[^\n]*(?:status\(400\)|HTTPException\([^\n]*400[^\n]*[\''\"]|BadRequest\(|abort\(400|StatusBadRequest|[{(]\s*status: 400)'
-  except: 'Errors\b'
-  match: "if (!a) return res.status(400).send(\"a\")\nif (!b) return res.status(400).send(\"b\")\n"
-  look: the reply if several fields are wrong
-  breach: it names only the first
-  fine: it lists all of them
-
-api/P3/status-200-error:
-  files: code
-  when: '(?i)\bres\.json\(\{ ?(success: false|error\b)|status\(200\)\.json\(\{[^\n]*(error|success: false)|JsonResponse\(\{[\''"](error|success[\''"]: False)'
-  unless: 'status\([45]|status: [45]|status=[45]|status_code=[45]'
-  match: 'res.json({ success: false, error })'
-  look: the status of this reply
-  breach: clients and monitoring count it as a success
-  fine: the status says that it failed
-
-api/P6/response-mirrors-columns-of-table:
-  files: code
-  when: '^\s*fields = [\''"(]+__all__|\brender json: @?\w+$'
-  match: 'fields = ''__all__'''
-  look: the columns of the table, today and tomorrow
-  breach: a new column is published without a decision
-  fine: a list names the members of the response
-
-api/P7/put-is-accepted-without-precondition:
-  files: code
-  when: '^[ \t]*(app|router|r|api|e|g|group|fastify|sr|mux|\w*[rR]outer)\.(put|patch|PUT|PATCH|Put|Patch)\(|@(Put|Patch)Mapping|@RequestMapping\([^\n]*(PUT|PATCH)|^[ \t]*@\w+\.(put|patch)\(|@(Put|Patch)\(|methods=\[[^\]]*["\''](PUT|PATCH)|export (async function|const) (PUT|PATCH)\b'
-  unless: '(?i)if-match|etag|version'
-  match: 'router.put("/users/:id", update)'
-  look: what happens if two people save the same record
-  breach: the second save deletes the first
-  fine: a version or an ETag is compared in the write
-
-api/P8/429-without-retry-after-or-limit-appears:
-  files: code
-  when: '([sS]tatus|code|json|Error|Exception|Response|send)[^\n]*(\b429\b|TOO_MANY_REQUESTS|StatusTooManyRequests)'
-  unless: '(?i)retry-?after'
-  match: 'return res.status(429).end()'
-  look: the headers of the reply, and the documentation
-  breach: clients can't know when to return
-  fine: Retry-After says when, and the limit is documented
-
-api/P2/get-with-effect:
-  files: code
-  when: '(^\s*\w+\.(get|GET)\([\''"`]/|@\w+\.get\(|@Get(Mapping)?\(|export (async function|const) GET\b)(?:[^\n]*\n){1,15}?[^\n]*\.(create|update|delete|save|insert|destroy|upsert)(One|Many|_all)?\('
-  match: "router.get(\"/x\", async (req, res) => {\n  await Hit.create({})\n"
-  look: everything that the handler changes
-  breach: crawlers and prefetching trigger it
-  fine: it only counts or logs the request
+api/P1/response-member-contract-does-not-list:
+  files: 'code **/{api,client,clients,dto,dtos,schemas,serializers,responses,controllers,routes}/**'
+  without: docs
+  when: '^\s+\w+\s+.*`json:"\w+|^\s+\w+ = serializers\.\w+\(|^\s+@JsonProperty\('
+  common: true
+  match: "\tTotal int `json:\"total\"`"
+  look: the API documentation or schema
+  breach: the member isn't in it, but clients will rely on it
+  fine: the documentation is generated from this code
 
 api/P2/post-creates-payment-and-accepts:
   files: code
@@ -98,6 +17,63 @@ api/P2/post-creates-payment-and-accepts:
   breach: the customer pays twice
   fine: a key makes the repeat harmless
 
+api/P2/get-with-effect:
+  files: code
+  when: '\.(?i:create|update|delete|save|insert|destroy|upsert)(One|Many|_all|!)?\('
+  except: '(?i)params\.|headers\.|hash'
+  inside: '\w\.(get|GET)\([''"`]/|export (async function|const) (GET|loader)\b|def (get\(self, request|show$|index$)'
+  match: "router.get(\"/a\", async () => {\n  await db.delete(id)"
+  look: everything that the handler changes
+  breach: crawlers and prefetching trigger it
+  fine: it only counts or logs the request
+
+api/P3/status-200-error:
+  files: code
+  when: '(?i)\bres\.json\(\{ ?(success: false|error\b)|status\(200\)\.json\(\{.*(error|success: false)|JsonResponse\(\{[''"](error|success[''"]: False)'
+  unless: 'status\([45]|status: [45]|status=[45]|status_code=[45]'
+  match: 'res.json({ success: false, error })'
+  look: the status of this reply
+  breach: clients and monitoring count it as a success
+  fine: the status says that it failed
+
+api/P3/error-whose-only-machine-readable-part:
+  files: code
+  when: 'new (Http|BadRequest|Forbidden|NotFound|Conflict)Exception\(|\.status\((4\d\d|5\d\d)\)\.(json|send)\(\{?\s*(message|error|msg|detail)?:?\s*[''"`]|HTTPException\(.*detail=|http\.Error\(w, "|\babort\(4\d\d, |NextResponse\.json\(\{ (error|message): |[^t]Response\.json\(\{ (error|message): |render json: \{ ?(error|message)|(BadRequest|NotFound|Forbidden|Conflict|Unprocessable\w*)\([^"`]*(errors\.New\(|fmt\.Errorf\(|, ?[''"`])|\.(BadRequest|NotFound|Forbidden|Conflict|Unauthorized)Error\(\s*[''"`]|gin\.H\{"(error|message)"|ResponseStatusException\(|echo\.NewHTTPError\(|(BadRequest|NotFound|Forbidden)Exception\([''"`]|\bbad_request\(|\b(json|JSON)\(\{ ?(error|message)\b.*status: 4|HttpResponseBadRequest\(|\bbadRequest\(|JsonResponse\(\{"error|status\.Errorf\(codes\.InvalidArgument|[eE]rror\w*\(.*http\.StatusBadRequest|\.status\(4\d\d\)\.(json|send)\(\{|raise HTTPException\(|abort\(4\d\d'
+  unless: '(?i)\bcode: [''"]|"code"'
+  match: ['return res.status(400).json({ message: "Name is missing" })', 'raise HTTPException(status_code=400, detail="bad")']
+  look: how a program tells this error from others with the same status
+  breach: it must read the sentence
+  fine: the body has a stable code
+
+api/P4/list-operation-without-maximum-page-size:
+  - files: code
+    when: '(?i)\b(query|args|params|GET|searchParams|QueryParam|FormValue)[.\[(].{0,12}\b(limit|per_?page|page_?size)\b|\b(limit|page_?size|per_?page): (z\.(coerce\.)?number\(\)|int = )'
+    unless: '(?i)\.max\(|max_?(limit|page|per)|Math\.min|\bmin\(|clamp|le='
+    match: 'const limit = Number(req.query.limit)'
+    look: the largest value that the server accepts
+    breach: one request can ask for everything
+    fine: a maximum is enforced on each path
+  - files: code
+    when: '(\b(app|r|g|api)|[rR]outer)\.(?i:get)\([''"`][^''"`]*/[a-z-]+s/?[''"`]|\.findMany\(\)|\.findAll\(\)'
+    unless: '(?i)limit|page|offset|cursor|take|stats|status|settings|first'
+    match: router.get("/orders", list)
+    not: 'router.get("/me/orders/:id", show)'
+    look: how many rows the answer can have after some years
+    breach: nothing limits them
+    fine: there can only be a few
+  - files: code
+    when: '(?i)\b(param|query)\w*\(.*"(limit|per_?page|page_?size)"|\w+Param\(.*"limit"'
+    match: 'n := queryInt(r, "limit")'
+
+api/P4/offset-paging:
+  files: code
+  when: '\bOFFSET\s*(\$|\?|:|%|\{|@|#)|\b(With|set|Set)?Offset\(((\w+\.)?\w*([oO]ffset|[pP]age|[sS]kip)|\()|\.offset\((\w*([oO]ffset|[pP]age|[sS]kip)|\(|\d)|\bskip:\s*(\(|page|offset|\w+ \*)|\.skip\((\(|page|offset)|\boffset: (\(|page|offset\b)|PageRequest\.of\([a-z]'
+  match: ['SELECT * FROM t LIMIT 50 OFFSET $1', 'skip: (page - 1) * limit']
+  not: 'className="ring-offset-2"'
+  look: the size of the table, and what a client sees while rows arrive
+  breach: deep pages are slow, and rows appear twice or never
+  fine: the list is short, or the page is addressed by a key
+
 api/P5/silent-break:
   - files: ['**/*.proto', '**/*.{graphql,graphqls}', '**/{openapi,swagger}*.{json,yaml,yml}']
     when: '^\s*(repeated |optional )?\w+ \w+ = \d+;|^\s+\w+(\([^)]*\))?: \[?\w+!?\]?!?$|^\s+"?(/[\w/{}-]+|\w+)"?:( \{)?$'
@@ -106,39 +82,82 @@ api/P5/silent-break:
     look: the clients that use this member
     breach: they fail after the release
     fine: nobody has used it, or the version changes
-  - files: code **/{api,client,clients,dto,dtos,schemas,serializers,responses}/**
-    when: '^\s+\w+\s+[^\n]*`json:"\w+|^\s+\w+ = serializers\.\w+\('
+  - files: 'code **/{api,client,clients,dto,dtos,schemas,serializers,responses}/**'
+    when: '^\s+\w+\s+.*`json:"\w+|^\s+\w+ = serializers\.\w+\('
     removed: true
-    match: '	Total int `json:"total"`'
-    look: the clients that use this member
-    breach: they fail after the release
-    fine: nobody has used it, or the version changes
-  - files: typescript code **/*{interface,dto,response,schema,model}*
+    match: "\tTotal int `json:\"total\"`"
+  - files: 'typescript code **/*{interface,dto,response,schema,model}*'
     when: '^\s+(readonly )?\w+\??: [\w\[\]<>| ]+;$'
     removed: true
     match: '  totalBalance?: number;'
     look: the clients that read this member
-    breach: they fail after the release
     fine: nobody outside this repository reads it
 
-api/P1/response-member-contract-does-not-list:
-  files: code **/{api,client,clients,dto,dtos,schemas,serializers,responses,controllers,routes}/**
-  when: '^\s+\w+\s+[^\n]*`json:"\w+|^\s+\w+ = serializers\.\w+\(|^\s+@JsonProperty\('
-  without: 'docs'
-  weak: true
-  match: '	Total int `json:"total"`'
-  look: the API documentation or schema
-  breach: the member isn't in it, but clients will rely on it
-  fine: the documentation is generated from this code
+api/P5/enum-documented-as-closed-and-later:
+  files: ['**/*.proto', '**/*.{graphql,graphqls}']
+  when: '^\s+[A-Z_]+( = \d+;)?$'
+  inside: '^\s*enum '
+  unless: UNSPECIFIED
+  match: "enum State {\n  PAUSED = 4;"
+  look: what released clients do with a value that they don't know
+  breach: they fail or take the wrong branch
+  fine: the contract says that values can be added
+
+api/P6/response-mirrors-columns-of-table:
+  files: code
+  when: '^\s*fields = [''"(]+__all__|\brender json: @?\w+$'
+  match: 'fields = ''__all__'''
+  look: the columns of the table, today and tomorrow
+  breach: a new column is published without a decision
+  fine: a list names the members of the response
+
+api/P7/put-is-accepted-without-precondition:
+  files: code
+  when: '^[ \t]*(app|router|r|api|e|g|group|fastify|sr|mux|\w*[rR]outer)\.(put|patch|PUT|PATCH|Put|Patch)\(|@(Put|Patch)Mapping|@RequestMapping\(.*(PUT|PATCH)|^[ \t]*@\w+\.(put|patch)\(|@(Put|Patch)\(|methods=\[[^\]]*["''](PUT|PATCH)|export (async function|const) (PUT|PATCH)\b|HandleFunc\("(PUT|PATCH) |^\s*@PUT$|\[HttpPut'
+  unless: '(?i)if-match|etag|version'
+  match: 'router.put("/users/:id", update)'
+  look: what happens if two people save the same record
+  breach: the second save deletes the first
+  fine: a version or an ETag is compared in the write
+
+api/P8/429-without-retry-after-or-limit-appears:
+  files: code
+  when: '([sS]tatus|code|json|Error|Exception|Response|send).*(\b429\b|TOO_MANY_REQUESTS|StatusTooManyRequests)'
+  unless: '(?i)retry-?after'
+  match: return res.status(429).end()
+  look: the headers of the reply, and the documentation
+  breach: clients can't know when to return
+  fine: Retry-After says when, and the limit is documented
 
 api/P9/endpoint-switched-off-after-notice:
   files: code
-  when: '^[ \t]*(app|router|r|mux|e|g|api|group|fastify|server|sr|\w*[rR]outer)\.(get|post|put|patch|delete|GET|POST|PUT|PATCH|DELETE|HandleFunc|handleFunc|Handle|Get|Post|Put|Delete)\(\s*[\''"`]/|^[ \t]*@(app|router|bp|api|blueprint|\w*_router)\.(route|get|post|put|patch|delete)\(|^[ \t]*@(Get|Post|Put|Patch|Delete)Mapping\(|^[ \t]*@RequestMapping\([^\n]*(method|RequestMethod)|^[ \t]*\.route\(\s*\"/|^[ \t]*Route::(get|post|put|patch|delete)\(|\.Map(Get|Post|Put|Delete)\(\s*\"|^[ \t]*\[Http(Get|Post|Put|Patch|Delete)|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b'
+  when: '(\b(app|r|mux|e|g|api|bp|group|fastify|server)|[rR]outer)\.(?i:get|post|put|patch|delete|handle|handlefunc|route)\([''"`]([A-Z]+ )?[/"]|^\s*(@|\[Http)(Get|Post|Put|Patch|Delete)(Mapping)?\b|^\s*@(GET|POST|PUT|DELETE)$|^\s*\.routes?\(|Route::(get|post|put|delete)\(|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b|^\s*path\("|^\s*(get|post|put|patch|delete) [:"'']'
   removed: true
-  match: 'router.get("/users", list)'
+  match: router.get("/users", list)
   look: the clients that still call the operation
   breach: some of them fail after the release
   fine: the count of calls is zero
+
+api/P3/field-errors-reported-one-at-time:
+  files: code
+  when: &refusal 'status\(400\)|[bB]ad_?[rR]equest|BAD_REQUEST|abort\(400|status(_code)?[:=] ?400|codes\.InvalidArgument|ValidationError\('
+  except: 'Errors\b'
+  inside: '\b(if|unless)\b'
+  outside: '\bmatch |\bswitch |\bcatch\b|except\b'
+  then: *refusal
+  match: "if (!a) {\n  return badRequest(\"a\")\n}\nif (!b) {\n  return badRequest(\"b\")"
+  look: the reply if several fields are wrong
+  breach: it names only the first
+  fine: it lists all of them
+
+api/P3/amounts-or-limits-exist-only-inside:
+  files: code
+  when: '(?i)(bad_?request|HTTPException|status\(4|ValidationError|InvalidArgument|\berror: ).*[''"`].*(at most|exceed|too (many|long|large)|maximum|more than|must be (between|less))'
+  match: return badRequest("at most 50 tags")
+  not: return badRequest("no name")
+  look: the body of this error response
+  breach: a client must parse the sentence to learn the limit
+  fine: the limit also has a field of its own
 
 api/P8/page-size-or-rate-lowered:
   files: code

@@ -1,147 +1,45 @@
-security/P8/upload-served-from-applications-origin-under:
+security/P1/service-trusts-header-such-as-x-user-id:
   files: code
-  when: '\brequest\.files\b|\bUploadFile\b|\bmulter\(|\.FormFile\(|\bMultipartFile\b|has_(one|many)_attached|req\.files?\b|IFormFile\b'
-  match: 'f, h, err := r.FormFile("picture")'
-  look: the type and the address under which the file is served
-  breach: a picture with a script in it can act as the user
-  fine: the type comes from a list, and the file has an origin of its own
+  when: '(?i)(headers?|meta)[.\[(].{0,20}x-(user|forwarded-user|tenant|account|org|role)|Header\.Get\("X-(User|Tenant|Forwarded-User|Auth)'
+  match: 'const id = req.headers["x-user-id"]'
+  look: who can reach this service
+  breach: any host in the network can send the header
+  fine: the header is signed, or the connection proves the sender
 
 security/P2/sql-shell-or-html-put-together:
   - files: code
-    when: 'dangerouslySetInnerHTML|\.innerHTML\s*\+?= ?[^\''" ]|v-html=|\bmark_safe\(|\|\s*safe\b|[^\''\"]\.html_safe\b|template\.HTML\(|\{@html|shell=True|os\.system\(|\b(exec|execSync)\(\s*(`[^`]*\$\{|[\''"][^\''"]*[\''"] \+)|exec\.Command\("(sh|bash)", "-c"|Runtime\.getRuntime\(\)\.exec\('
+    when: 'dangerouslySetInnerHTML|\.innerHTML\s*\+?= ?[^''" ]|v-html=|\bmark_safe\(|\|\s*safe\b|[^''"]\.html_safe\b|template\.HTML\(|\{@html|shell=True|os\.system\(|\b(exec|execSync)\(\s*(`[^`]*\$\{|[''"][^''"]*[''"] \+)|exec\.Command\("(sh|bash)", "-c"|Runtime\.getRuntime\(\)\.exec\('
     unless: '(?i)sanitize|purify|escape'
-    match:
-      - 'el.innerHTML = name'
-      - '<p v-html="text">'
-      - 'subprocess.run(cmd, shell=True)'
+    match: ['el.innerHTML = name', '<p v-html="text">', 'subprocess.run(cmd, shell=True)']
     not: 'el.innerHTML = '''''
     look: where each part of the text comes from
     breach: a request can put code into it
     fine: all parts are constants, or an encoder for this language handles them
   - files: code
-    when: '(?i)\bf"""?\s*(select|insert into|update|delete from)\b.*\{|(execute|executemany|raw)\(\s*f["\'']|"(select|insert into|delete from) [^"]*" \+ \w|Sprintf\(\s*("\s*(select|insert into|update|delete from)\b[^"]*%[sv]|`\s*(select|insert into|update|delete from)\b[^`]*%[sv])|[^l]`\s*(select|insert into|delete from) [^`]*\$\{|\.(query|execute|where)\(\s*"[^"]*#\{'
-    except: 'migration'
+    when: '(?i)\bf[''"]+(select|insert into|update|delete from) .*\{|(execute|raw|text)\(f["'']|"(select|insert into|delete from) [^"]*" \+ \w|(Sprintf|format!)\(["`].*\b(select|where|from \w+) .*(%[sv]|\{\w*\})|`(select|insert into|delete from) [^`]*\$\{|\.(query|execute|where|from|joins)\(".*#\{|^\s*(where|and) .*(\$|#)\{|RawUnsafe'
+    except: migration
     unless: '(?i)\bsql`|Prisma\.sql|queryRaw`'
-    match:
-      - 'cursor.execute(f"SELECT * FROM {table}")'
-      - 'db.query(`SELECT * FROM t WHERE id = ${id}`)'
+    match: ['cursor.execute(f"SELECT * FROM {table}")', 'db.query(`SELECT * FROM t WHERE id = ${id}`)']
     not: 'sql`SELECT 1`'
     look: where each part of the statement comes from
     breach: a request can change the statement
     fine: the parts are constants or an allow-list, and values are parameters
 
-security/P2/column-name-or-sort-direction-copied:
-  files: code
-  when: '(?i)order by\s*(\$\{|"\s*\+|\'' ?\+|%s|\{|#\{)|\.order\(\s*(params|request|f["\'']|`|"#\{)|order_by\(\s*(request|params|getattr)|\[(sortBy|sort_by|orderBy|sortField|sortKey)\]:'
-  match: '`SELECT * FROM t ORDER BY ${sort}`'
-  look: the list of allowed columns
-  breach: any text from the request gets into the statement
-  fine: only names from a fixed list do
-
-security/P2/request-body-copied-into-database-object:
-  files: code
-  when: '\.(create|update|insert|assign|updateOne|findByIdAndUpdate)\([^\n]*\breq(uest)?\.body\b|new \w+\(req\.body\)|data: (req\.body|body|input|parsed\.data)\s*[,}]|\.permit!|objects\.create\(\*\*request|\.\.\.(req\.body)\b|setattr\(\w+, \w+, \w+\)'
-  match:
-    - 'await User.create(req.body)'
-    - 'data: req.body,'
-  look: the columns that a user must not set, such as role or owner
-  breach: the request can set them
-  fine: a list names the allowed fields
-
-security/P4/idor:
-  files: code
-  when: 'find(ById|ByPk|OrFail)?\((req\.params|params\[:\w*id\]|params\.id)|get_object_or_404\(\w+, (pk|id)=|\.objects\.get\((pk|id)=(pk|id|request|kwargs|self\.kwargs)|find(Unique|First)(OrThrow)?\(\{\s*where: \{\s*id(: [\w.]+)?,?\s*\}'
-  unless: '(?i)owner|current_?user|tenant|userId|user_id|teamId|team_id|organi[sz]ation|session\.user|authori[sz]e|policy|can\?|permission|admin'
-  match:
-    - 'const o = await Order.findById(req.params.id)'
-    - 'o = Order.objects.get(pk=pk)'
-  look: the check that the object belongs to the caller
-  breach: everybody who guesses an id can read or change it
-  fine: the query or a policy checks the owner
-
-security/P5/handler-registered-outside-guarded-router:
-  files: code
-  when: '^[ \t]*(this\.)?(app|router|r|mux|e|fastify|server|sr|\w*[rR]outer)\.(get|post|put|patch|delete|GET|POST|PUT|PATCH|DELETE|HandleFunc|handleFunc|Handle|Get|Post|Put|Delete)\(\s*[\''"`]/|^[ \t]*@(app|router|bp|api|blueprint|\w*_router)\.(route|get|post|put|patch|delete)\(|^[ \t]*@(Get|Post|Put|Patch|Delete)Mapping\(|^[ \t]*@RequestMapping\([^\n]*(method|RequestMethod)|^[ \t]*\.route\(\s*\"/|^[ \t]*Route::(get|post|put|patch|delete)\(|\.Map(Get|Post|Put|Delete)\(\s*\"|^[ \t]*\[Http(Get|Post|Put|Patch|Delete)|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b|publicProcedure\b|\.permitAll\(\)|\bAllowAny\b|@AllowAnonymous|\[AllowAnonymous\]|skip_before_action :(authenticate|require|login|check)|authentication_classes\s*=\s*[\[(]\s*[\])]|@(Public|SkipAuth|NoAuth)\(\)'
-  match:
-    - 'router.get("/users", list)'
-    - '@app.route("/users")'
-    - 'permission_classes = [AllowAny]'
-  look: the middleware that runs before this handler
-  breach: everybody can call it
-  fine: it checks the login and the rights, or the data is public
-
-documentation/P2/behaviour-changed-in-one-pull-request:
-  files: code
-  when: '^[ \t]*(this\.)?(app|router|r|mux|e|g|api|group|fastify|server|sr|\w*[rR]outer)\.(get|post|put|patch|delete|GET|POST|PUT|PATCH|DELETE|HandleFunc|handleFunc|Handle|Get|Post|Put|Delete)\(\s*[\''"`]/|^[ \t]*@(app|router|bp|api|blueprint|\w*_router)\.(route|get|post|put|patch|delete)\(|^[ \t]*@(Get|Post|Put|Patch|Delete)Mapping\(|^[ \t]*@RequestMapping\([^\n]*(method|RequestMethod)|^[ \t]*\.route\(\s*\"/|^[ \t]*Route::(get|post|put|patch|delete)\(|\.Map(Get|Post|Put|Delete)\(\s*\"|^[ \t]*\[Http(Get|Post|Put|Patch|Delete)|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b'
-  without: 'docs'
-  weak: true
-  match: 'router.get("/users", list)'
-  look: the API documentation
-  breach: the new operation isn't in it
-  fine: a schema in the code generates the documentation
-
-security/P4/change-accepted-from-another-website-because:
-  files: code
-  when: 'csrf_exempt|skip_before_action :verify_authenticity_token|csrf\(\)\.disable\(\)|csrf\(\w+ ?-> ?\w+\.disable|protect_from_forgery.*except|IgnoreAntiforgeryToken'
-  match: '@csrf_exempt'
-  look: how the caller proves who it is
-  breach: a cookie is enough, so another website can send the request
-  fine: a token in a header is required, and cookies don't count
+security/P3/wildcard-grant-in-policy-with-remark:
+  files: [terraform, '**/*.{json,yml,yaml,tf}']
+  when: '"?[aA]ctions?"?\s*[:=]\s*\[?\s*"(\*|[a-z0-9]+:\*)"|(verbs|resources): \[\s*[''"]\*'
+  match: ['actions = ["*"]', 'verbs: ["*"]']
+  look: the operations that the program uses
+  breach: it may do everything
+  fine: a list names them
 
 security/P5/cross-origin-header-echoes-whatever-origin-asked:
   files: code
-  when: 'Access-Control-Allow-Origin[\''"]?\s*[,:]\s*(req|r\.Header|origin|[\''"]\*)|cors\(\{[^}]*origin: (true|\([^)]*\) =>)|AllowAllOrigins:?\s*=?\s*true|allow_origins=\[[\''"]\*|allowedOrigins\([\''"]\*|AllowAnyOrigin\('
+  when: 'Access-Control-Allow-Origin[''"]?\s*[,:]\s*(req|r\.Header|origin|[''"]\*)|cors\(\{[^}]*origin: (true|\([^)]*\) =>)|AllowAllOrigins:?\s*=?\s*true|allow_origins=\[[''"]\*|allowedOrigins\([''"]\*|AllowAnyOrigin\('
   match: 'allow_origins=["*"]'
   look: whether cookies or credentials are allowed as well
   breach: any website can read the data of a signed-in user
   fine: the data is public, and no credentials are sent
-
-security/P5/redirect-to-address-from-request:
-  files: code
-  when: '(redirect(_to)?|Redirect)\(\s*[^)\n]*(req(uest)?\.(query|body|params|GET|args|form)|params\[|params\.get|searchParams|FormValue|URL\.Query\(\))|(router\.(push|replace)|location(\.href)? =|navigate|redirect)\(?\s*(callback|return|redirect|next|continue)_?(Url|URL|To|Path|url|to|path)\b'
-  unless: '(?i)isSafe|url_has_allowed|startsWith\(.?/|isValidRe|sanitize|is_safe'
-  match:
-    - 'return redirect(request.GET.get("next"))'
-    - 'router.push(callbackUrl)'
-  look: the check of the address
-  breach: your link can lead to a fake login page
-  fine: only paths of this site are allowed
-
-security/P5/archive-extracted-without-bound-on-written:
-  files: code
-  when: '\.extractall\(|ZipInputStream\(|GZIPInputStream\(|gzip\.NewReader\(|tar\.NewReader\(|zip\.(NewReader|OpenReader)\(|GzDecoder::new\(|zlib\.(inflate|gunzip)|gunzipSync\(|AdmZip|JSZip\.loadAsync|shutil\.unpack_archive|gzip\.decompress\(|(Zip)?Archive::new\('
-  match:
-    - 'tar.extractall(path)'
-    - 'gz, err := gzip.NewReader(r.Body)'
-  not: 'gzip.NewWriter(w)'
-  look: every reader of this stream, up to the place where it ends in memory or on disk
-  breach: no maximum is compared while reading, or the maximum is off by default
-  fine: the number of decompressed bytes and entries is limited
-
-security/P5/path-compared-by-prefix-after-cleaning:
-  - files: code
-    when: '(path\.join|path\.resolve|os\.path\.join|filepath\.Join|Path\.Combine|Paths\.get)\([^\n]*(req(uest)?\.|params\b|\.filename|originalname|Filename\))'
-    unless: 'basename|Base\(|secure_filename|OpenRoot'
-    match: 'const p = path.join(dir, req.params.name)'
-    look: what "../" or a symbolic link in the name does
-    breach: it leads out of the folder
-    fine: the file is opened below a root handle, or the name comes from a list
-  - files: code
-    when: '(HasPrefix|starts_?[wW]ith)\([^\n]*\b(root|base|dir|folder|scope|upload|allowed)\w*|\.(root|base|dir)\w*\.starts_?[wW]ith\('
-    except: 'http|[uU]rl|URL'
-    match: 'if !strings.HasPrefix(path, root) {'
-    look: symbolic links, and a folder whose name begins with the same letters
-    breach: one of them leads out of the folder
-    fine: the file is opened below a root handle
-
-security/P6/eternal-token:
-  files: code
-  when: 'jwt\.(sign|encode)\(|\.SignedString\(|Jwts\.builder\(\)|(expires_?(at|in)|expiration)\w*\s*[:=]\s*(null|None|nil|undefined|0)\b'
-  unless: '(?i)expiresIn|[\''"]?exp[\''"]?:|ExpiresAt|setExpiration|[\''"]exp[\''"]'
-  match: 'const t = jwt.sign({ id }, key)'
-  look: when the token ends
-  breach: a copy works for years
-  fine: it ends within hours, or can be revoked
 
 security/P6/api-key-in-repository-image-layer:
   files: '**'
@@ -152,62 +50,57 @@ security/P6/api-key-in-repository-image-layer:
   breach: everybody with a copy of the repository can use it
   fine: it is a made-up example
 
-security/P6/access-token-kept-in-localstorage:
-  files: javascript code
-  when: '(?i)(local|session)Storage\.setItem\([^,]*(token|jwt|secret)[''\x22`)]*,'
-  match: 'localStorage.setItem("access_token", t)'
-  not: 'localStorage.setItem("theme", t)'
-  look: how long the token is valid, and what it allows
-  breach: an injected script can send it away
-  fine: a cookie that scripts can't read contains it
-  same:
-    - frontend/P9/access-token-in-localstorage
-
 security/P7/passwords-stored-as-fast-hash-salted:
   files: code
-  when: '(?i)(md5|sha1|sha256|sha512)\w*[(.:][^\n]*passw|passw\w*[^\n]*(md5|sha1|sha256|sha512|createHash)'
+  when: '(?i)(md5|sha1|sha256|sha512)\w*[(.:].*passw|passw\w*.*(md5|sha1|sha256|sha512|createHash)'
   match: 'h = hashlib.sha256(password.encode())'
   look: whether the result is stored
   breach: a graphics card tries billions of passwords per second
   fine: a slow function such as Argon2 is used
 
-security/P7/insecureskipverify-verifyfalse-or-curl-k-outside:
-  files: ['code', 'workflow', 'image']
-  when: 'InsecureSkipVerify:\s*true|verify=False|rejectUnauthorized:\s*false|\bcurl [^\n]*( -k\b|--insecure)|accept_invalid_certs\(true\)|VERIFY_NONE|NODE_TLS_REJECT_UNAUTHORIZED|CERT_NONE|--no-check-certificate'
-  match: 'requests.get(url, verify=False)'
-  look: the network between the two programs
-  breach: anybody on the path can answer or change the traffic
-  fine: only tests can run this line
-  same:
-    - security/P7/certificate-verification-switched-off-for-internal
-    - networking/P6/certificate-verification-switched-off-in-one
-
-security/P8/script-policy-with-unsafe-inline:
-  files: '**'
-  when: 'script-src[^;\n]*unsafe-inline'
-  match: 'script-src ''self'' ''unsafe-inline'''
-  look: the inline scripts of the page
-  breach: an injected script runs as well
-  fine: nonces or hashes allow the known scripts
-
-security/P8/url-checked-by-host-name-connected:
+security/P4/idor:
   files: code
-  when: '(?i)\b(fetch|axios\.\w+|requests\.\w+|http\.(get|post|newrequest)\w*|httpx\.\w+)\([^\n]*(webhook|callback|feed|avatar|image|remote|target)_?(url|uri)'
-  unless: '(?i)ssrf|private_?ip|allowlist'
-  match:
-    - 'await fetch(webhook.webhookUrl)'
-    - 'requests.get(feed_url)'
-  look: who chooses the address, and which hosts the server can reach
-  breach: a user can make the server call internal addresses
-  fine: the connection refuses private addresses after the name is resolved
+  when: 'find(ById|ByPk|OrFail|_by)?!?\((\w+: )?(req\.params|params\[:\w*id\]|params\.id)|get_object_or_404\(\w+, (pk|id)=|\.objects\.get\((pk|id)=|where: \{ id(: [\w.]+)? \}|(Param|PathValue)\((r, )?"\w*(id|ID|Id)"|\b\w*[iI]d \} = (await |req\.)params|@Path(Variable|Param)|req\.(params|query)\.\w*[iI]d\b'
+  except: '(?i)owner|current|tenant|user_?id'
+  match: Order.findById(req.params.id)
+  look: the check that the object belongs to the caller
+  breach: everybody who guesses an id can read or change it
+  fine: the query or a policy checks the owner
 
-security/P5/different-answers-for-unknown-user:
-  files: code **/*{auth,login,session,password,signin}*
-  when: '(?i)[\''"](user|email|account|no (user|account))[^\''"]{0,20}(not found|does ?n.t exist|not registered)'
-  match: 'throw new Error("User not found")'
-  look: the answers for an unknown user and for a wrong password
-  breach: they differ, so attackers learn who has an account
-  fine: both answers and their times are equal
+security/P6/eternal-token:
+  files: code
+  when: 'jwt\.(sign|encode)\(|\.SignedString\(|Jwts\.builder\(\)|(expires_?(at|in)|expiration)\w*\s*[:=]\s*(null|None|nil|undefined|0)\b'
+  unless: '(?i)expiresIn|[''"]?exp[''"]?:|ExpiresAt|setExpiration|[''"]exp[''"]'
+  match: 'const t = jwt.sign({ id }, key)'
+  look: when the token ends
+  breach: a copy works for years
+  fine: it ends within hours, or can be revoked
+
+security/P4/token-accepted-without-comparison-of-its:
+  files: code
+  when: '\bjwt\.(verify|decode|Parse\w*)\(|\bjwtVerify\(|JwtParser'
+  unless: '(?i)\baud(ience)?\b'
+  common: true
+  match: 'const claims = jwt.verify(token, key)'
+  look: the audience and the issuer of the token
+  breach: a token for another service works here, too
+  fine: both are compared
+
+security/P5/password-reset-link-built-from-host:
+  files: code
+  when: '(?i)(req(uest)?\.(headers\.host|get_host\(\)|host_url|host\b)|build_absolute_uri\(|r\.Host\b).*(reset|verify|confirm|invite|token)'
+  match: 'url = request.host_url + "reset/" + token'
+  look: who sets the Host header
+  breach: an attacker does, and receives the token
+  fine: the address comes from the settings
+
+security/P4/change-accepted-from-another-website-because:
+  files: code
+  when: 'csrf_exempt|skip_before_action :verify_authenticity_token|csrf\(\)\.disable\(\)|csrf\(\w+ ?-> ?\w+\.disable|protect_from_forgery.*except|IgnoreAntiforgeryToken'
+  match: '@csrf_exempt'
+  look: how the caller proves who it is
+  breach: a cookie is enough, so another website can send the request
+  fine: a token in a header is required, and cookies don't count
 
 security/P4/price-discount-or-role-taken:
   files: code
@@ -217,49 +110,62 @@ security/P4/price-discount-or-role-taken:
   breach: the caller chooses it
   fine: the server computes or checks it
 
-security/P1/service-trusts-header-such-as-x-user-id:
-  files: code
-  when: '(?i)(headers?|meta)[.\[(][^\n]{0,20}x-(user|forwarded-user|tenant|account|org|role)|Header\.Get\("X-(User|Tenant|Forwarded-User|Auth)'
-  match: 'const id = req.headers["x-user-id"]'
-  look: who can reach this service
-  breach: any host in the network can send the header
-  fine: the header is signed, or the connection proves the sender
+security/P5/handler-registered-outside-guarded-router:
+  - files: code
+    when: '(\b(app|r|mux|e|g|api|bp|group|fastify|server)|[rR]outer)\.(?i:get|post|put|patch|delete|handle|handlefunc|route)\([''"`]([A-Z]+ )?[/"]|^\s*(@|\[Http)(Get|Post|Put|Patch|Delete)(Mapping)?\b|^\s*@(GET|POST|PUT|DELETE)$|^\s*\.routes?\(|Route::(get|post|put|delete)\(|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b|^\s*path\("|^\s*(get|post|put|patch|delete) [:"'']'
+    match: router.post("/orders", create)
+    look: the middleware that runs before this handler
+    breach: everybody can call it
+    fine: it checks the login and the rights, or the data is public
+  - files: code
+    when: 'publicProcedure\b|\.permitAll\(\)|@PermitAll|\bAllowAny\b|AllowAnonymous|skip_before_action :(authenticate|require|login)|@(Public|SkipAuth|NoAuth)\(\)'
+    except: import
+    match: 'permission_classes = [AllowAny]'
 
-networking/P6/client-address-taken-from-left:
-  files: code
-  when: '(?i)[\''"](x-forwarded-for|HTTP_X_FORWARDED_FOR|x-real-ip)[\''"]'
-  except: '\.Set\(|[!=]= ""'
-  match: 'ip = request.headers["X-Forwarded-For"].split(",")[0]'
-  look: the number of trusted proxies in front of the service
-  breach: users can invent the address
-  fine: the address is counted from the right
+security/P6/access-token-kept-in-localstorage:
+  files: javascript code
+  when: '(?i)(local|session)Storage\.setItem\([^,]*(token|jwt|secret)[''\x22`)]*,'
+  match: localStorage.setItem("access_token", t)
+  not: localStorage.setItem("theme", t)
+  look: how long the token is valid, and what it allows
+  breach: an injected script can send it away
+  fine: a cookie that scripts can't read contains it
+  same: [frontend/P9/access-token-in-localstorage]
 
-machine-learning/P2/model-named-without-version:
-  files: code
-  when: '[\''"](gpt-4o(-mini)?|gpt-4(\.1)?(-mini|-turbo)?|gpt-5(-mini)?|gpt-3\.5-turbo|claude-[\w-]*latest|gemini-[\d.]+-(pro|flash)|gemini-pro)[\''"]'
-  match: 'model: "gpt-4o"'
-  not: 'model: "gpt-4o-2024-08-06"'
-  look: the versions that the provider offers
-  breach: the answers change without a commit
-  fine: the name contains a date or a version
+security/P7/insecureskipverify-verifyfalse-or-curl-k-outside:
+  files: [code, workflow, image]
+  when: 'InsecureSkipVerify:\s*true|verify=False|rejectUnauthorized:\s*false|\bcurl .*( -k\b|--insecure)|accept_invalid_certs\(true\)|VERIFY_NONE|NODE_TLS_REJECT_UNAUTHORIZED|CERT_NONE|--no-check-certificate'
+  match: 'requests.get(url, verify=False)'
+  look: the network between the two programs
+  breach: anybody on the path can answer or change the traffic
+  fine: only tests can run this line
   same:
-    - deployment/P7/model-name-without-version-or-prompt
+    - security/P7/certificate-verification-switched-off-for-internal
+    - networking/P6/certificate-verification-switched-off-in-one
 
-machine-learning/P9/untested-prompt:
+security/P2/deny-list-filter:
   files: code
-  when: '(?i)^\s*(export )?(const |let |var )?\w*(system_?prompt|prompt_?template|_PROMPT)\w*\s*(:\s*\w+\s*)?[:=]\s*(f?"""|`|f?[\''"(])|role[\''"]?: [\''"]system[\''"]'
-  match: 'SYSTEM_PROMPT = """You are'
-  look: the results of the test set before and after
-  breach: nobody sees the answers that got worse
-  fine: the pull request shows both results
+  when: '\.(replace|replaceAll|includes|contains|gsub|Contains|ReplaceAll|Replace)\(.{0,30}(<script|\.\.[/''"\\]|javascript:|DROP )|strings\.(Contains|ReplaceAll)\(\w+, "(\.\.|<)'
+  match: 'name = name.replace("../", "")'
+  look: other spellings of the same attack
+  breach: one of them passes
+  fine: another check decides, such as a list of allowed values
 
-security/P2/csv-export-with-cells-begin:
+security/P2/column-name-or-sort-direction-copied:
   files: code
-  when: 'Content-Type[^\n]*text/csv|csv\.writer\(|csv\.NewWriter\(|\.to_csv\(|json2csv|CSV\.generate|Papa\.unparse|fputcsv\(|csv\.DictWriter\('
-  match: 'w := csv.NewWriter(out)'
-  look: cells that a user can fill
-  breach: a cell that begins with = runs as a formula on the reader's computer
-  fine: such cells get an apostrophe, or no user fills them
+  when: '(?i)order by\s*(\$\{|"\s*\+|'' ?\+|%s|\{|#\{)|\.order\(\s*(params|request|f["'']|`|"#\{)|order_by\(\s*(request|params|getattr)|\[(sortBy|sort_by|orderBy|sortField|sortKey)\]:'
+  match: '`SELECT * FROM t ORDER BY ${sort}`'
+  look: the list of allowed columns
+  breach: any text from the request gets into the statement
+  fine: only names from a fixed list do
+
+security/P2/request-body-copied-into-database-object:
+  files: code
+  when: '\.(create|update|insert|assign|updateOne|findByIdAndUpdate)\(.*\breq(uest)?\.body\b|new \w+\(req\.body\)|data: (req\.body|body|input|parsed\.data)\s*[,}]|\.permit!|objects\.create\(\*\*request|\.\.\.(req\.body)\b|setattr\(\w+, \w+, \w+\)'
+  match: [await User.create(req.body), 'data: req.body,']
+  look: the columns that a user must not set, such as role or owner
+  breach: the request can set them
+  fine: a list names the allowed fields
 
 security/P2/type-naming-serialisation-read-from-cookie-queue:
   files: code
@@ -270,104 +176,94 @@ security/P2/type-naming-serialisation-read-from-cookie-queue:
   breach: the sender chooses the code that runs
   fine: only this program can write it
 
-security/P4/token-accepted-without-comparison-of-its:
+security/P2/csv-export-with-cells-begin:
   files: code
-  when: '\bjwt\.(verify|decode|Parse\w*)\(|\bjwtVerify\(|JwtParser'
-  unless: '(?i)\baud(ience)?\b'
-  weak: true
-  match: 'const claims = jwt.verify(token, key)'
-  look: the audience and the issuer of the token
-  breach: a token for another service works here, too
-  fine: both are compared
+  when: 'Content-Type.*text/csv|csv\.writer\(|csv\.NewWriter\(|\.to_csv\(|json2csv|CSV\.generate|Papa\.unparse|fputcsv\(|csv\.DictWriter\('
+  match: 'w := csv.NewWriter(out)'
+  look: cells that a user can fill
+  breach: 'a cell that begins with = runs as a formula on the reader''s computer'
+  fine: such cells get an apostrophe, or no user fills them
+
+security/P5/path-compared-by-prefix-after-cleaning:
+  - files: code
+    when: '(path\.join|path\.resolve|os\.path\.join|filepath\.Join|Path\.Combine|Paths\.get)\(.*(req(uest)?\.|params\b|\.filename|originalname|Filename\))'
+    unless: 'basename|Base\(|secure_filename|OpenRoot'
+    match: 'const p = path.join(dir, req.params.name)'
+    look: what "../" or a symbolic link in the name does
+    breach: it leads out of the folder
+    fine: the file is opened below a root handle, or the name comes from a list
+  - files: code
+    when: '(HasPrefix|starts_?[wW]ith)\(.*\b(root|base|dir|folder|scope|upload|allowed)\w*|\.(root|base|dir)\w*\.starts_?[wW]ith\('
+    except: 'http|[uU]rl|URL'
+    match: 'if !strings.HasPrefix(path, root) {'
+    look: symbolic links, and a folder whose name begins with the same letters
+    breach: one of them leads out of the folder
+    fine: the file is opened below a root handle
+
+security/P5/archive-extracted-without-bound-on-written:
+  files: code
+  when: '\.extractall\(|ZipInputStream\(|GZIPInputStream\(|gzip\.NewReader\(|tar\.NewReader\(|zip\.(NewReader|OpenReader)\(|GzDecoder::new\(|zlib\.(inflate|gunzip)|gunzipSync\(|AdmZip|JSZip\.loadAsync|shutil\.unpack_archive|gzip\.decompress\(|(Zip)?Archive::new\('
+  match: [tar.extractall(path), 'gz, err := gzip.NewReader(r.Body)']
+  not: gzip.NewWriter(w)
+  look: every reader of this stream, up to the place where it ends in memory or on disk
+  breach: no maximum is compared while reading, or the maximum is off by default
+  fine: the number of decompressed bytes and entries is limited
+
+security/P8/url-checked-by-host-name-connected:
+  files: code
+  when: '(?i)\b(fetch|axios\.\w+|requests\.\w+|http\.(get|post|newrequest)\w*|httpx\.\w+)\(.*(webhook|callback|feed|avatar|image|remote|target)_?(url|uri)'
+  unless: '(?i)ssrf|private_?ip|allowlist'
+  match: [await fetch(webhook.webhookUrl), requests.get(feed_url)]
+  look: who chooses the address, and which hosts the server can reach
+  breach: a user can make the server call internal addresses
+  fine: the connection refuses private addresses after the name is resolved
+
+security/P5/redirect-to-address-from-request:
+  files: code
+  when: '(redirect(_to)?|Redirect)\(\s*[^)]*(req(uest)?\.(query|body|params|GET|args|form)|params\[|params\.get|searchParams|FormValue|URL\.Query\(\))|(router\.(push|replace)|location(\.href)? =|navigate|redirect)\(?\s*(callback|return|redirect|next|continue)_?(Url|URL|To|Path|url|to|path)\b'
+  unless: '(?i)isSafe|url_has_allowed|startsWith\(.?/|isValidRe|sanitize|is_safe'
+  match: [return redirect(request.GET.get("next")), router.push(callbackUrl)]
+  look: the check of the address
+  breach: your link can lead to a fake login page
+  fine: only paths of this site are allowed
 
 security/P1/callback-endpoint-missing-from-diagram:
   files: code
-  when: '^[^/#\n]*(\.(post|POST|HandleFunc)\(|@\w+\.(post|route)\(|@PostMapping\(|\bpath\()[^\n]*(webhook|callback)'
+  when: '^[^/#]*(\.(post|POST|HandleFunc)\(|@\w+\.(post|route)\(|@PostMapping\(|\bpath\().*(webhook|callback)'
   unless: '(?i)signature|hmac|constructEvent|verif'
-  match: 'app.post("/webhooks/stripe", handle)'
+  match: app.post("/webhooks/stripe", handle)
   look: how the handler knows the sender
   breach: anybody can report a payment
   fine: it checks a signature
 
-security/P5/password-reset-link-built-from-host:
+security/P8/script-policy-with-unsafe-inline:
+  files: '**'
+  when: 'script-src[^;]*unsafe-inline'
+  match: 'script-src ''self'' ''unsafe-inline'''
+  look: the inline scripts of the page
+  breach: an injected script runs as well
+  fine: nonces or hashes allow the known scripts
+
+security/P8/upload-served-from-applications-origin-under:
   files: code
-  when: '(?i)(req(uest)?\.(headers\.host|get_host\(\)|host_url|host\b)|build_absolute_uri\(|r\.Host\b)[^\n]*(reset|verify|confirm|invite|token)'
-  match: 'url = request.host_url + "reset/" + token'
-  look: who sets the Host header
-  breach: an attacker does, and receives the token
-  fine: the address comes from the settings
-
-networking/P6/clear-text-between-balancer-and-backend:
-  files: code
-  when: 'insecure\.NewCredentials\(\)|\.usePlaintext\(\)|grpc\.insecure_channel\(|grpc\.WithInsecure\(\)'
-  match: 'conn, err := grpc.NewClient(addr, grpc.WithTransportCredentials(insecure.NewCredentials()))'
-  look: the network between the two programs
-  breach: anybody on the path can read and change the data
-  fine: both run on one machine
-
-networking/P3/client-object-built-for-each-request:
-  files: code
-  when: '^\s{4,}[^\n]*(httpx\.(Async)?Client\(|aiohttp\.ClientSession\(|new HttpClient\(\)|requests\.Session\(\)|reqwest::Client::new\(\))'
-  match: '    async with httpx.AsyncClient() as client:'
-  look: how often this function runs
-  breach: every call pays for a new connection
-  fine: it runs once
-
-networking/P3/idle-timeout-inversion:
-  files: ['code', '**/*.{yml,yaml,conf}']
-  when: '(?i)\b(keep_?alive_?timeout|idle_?timeout|IdleConnTimeout|idleTimeoutMillis)\b\s*[:=(]'
-  match: 'server.keepAliveTimeout = 5000'
-  look: the idle limits of the client, the proxy, and the server
-  breach: the client keeps a connection longer than the server, so some requests fail
-  fine: the client has the shortest limit
-
-edge/P1/changes-fetched-by-updated_at:
-  files: code
-  when: '(?i)\bupdated_?at(__gte?=| ?>=? ?|:? ?\{ ?(gte?|\$gte?):)[^\n]*(last|since|sync|cursor)'
-  match: 'Item.objects.filter(updated_at__gt=last_sync)'
-  look: transactions that commit later than they began
-  breach: their changes are never sent
-  fine: the cursor follows the order of commits
-
-edge/P6/last-writer-wins:
-  files: code
-  when: '(?i)(remote|server|incoming|cloud)\w*[.\[][^\n]{0,15}updated_?at[^\n]{0,12} > [^\n]{0,10}(local|existing|current|device)'
-  match: 'if (remote.updatedAt > local.updatedAt) {'
-  look: whose clock writes the times
-  breach: the device with the fastest clock deletes the changes of the others
-  fine: fields are merged, or a person decides
-
-edge/P4/unpurgeable-asset:
-  files: ['code', '**/*.{conf,json,toml,yml,yaml}']
-  when: 'max-age=\d{7,}'
-  unless: 'immutable|hash'
-  match: 'Cache-Control: public, max-age=31536000'
-  look: whether the name of the file changes with its content
-  breach: browsers keep a bug for a year
-  fine: it contains a hash
+  when: '\brequest\.files\b|\bUploadFile\b|\bmulter\(|\.FormFile\(|\bMultipartFile\b|has_(one|many)_attached|req\.files?\b|IFormFile\b'
+  match: 'f, h, err := r.FormFile("picture")'
+  look: the type and the address under which the file is served
+  breach: a picture with a script in it can act as the user
+  fine: the type comes from a list, and the file has an origin of its own
 
 security/P4/download-link-works-for-anyone:
   files: code
-  when: 'getSignedUrl\(|generate_presigned_url|[pP]resign\w*\(|express\.static\([^\n]*upload|(?i)\b(share|public|download)_?(token|link|key)\b\w* *(:=|=|:)'
+  when: 'getSignedUrl\(|generate_presigned_url|[pP]resign\w*\(|express\.static\(.*upload|(?i)\b(share|public|download)_?(token|link|key)\b\w* *(:=|=|:)'
   match: 'const url = await getSignedUrl(s3, command)'
   look: when the link ends, and how the owner can end it
   breach: everybody who sees the link can use it for years
   fine: it ends within hours, or the owner can delete it
 
-security/P2/deny-list-filter:
-  files: code
-  when: '\.(replace|replaceAll|includes|contains|gsub|Contains|ReplaceAll|Replace)\([^\n]{0,30}(<script|\.\.[/''"\\]|javascript:|DROP )|strings\.(Contains|ReplaceAll)\(\w+, "(\.\.|<)'
-  match: 'name = name.replace("../", "")'
-  look: other spellings of the same attack
-  breach: one of them passes
-  fine: another check decides, such as a list of allowed values
-
-security/P9/denied-attempts-not-recorded:
-  files: code
-  when: 'StatusForbidden|status\(403\)|raise PermissionDenied|ForbiddenException\(|head :forbidden|status: :forbidden|abort\(403'
-  unless: '(?i)\blog\w*[.(:]|audit'
-  weak: true
-  match: 'return res.status(403).end()'
-  look: what the server writes when it refuses a call
-  breach: nobody sees that somebody tries thousands of ids
-  fine: the access log or an audit log contains the user and the object
+security/P5/different-answers-for-unknown-user:
+  files: 'code **/*{auth,login,session,password,signin}*'
+  when: '(?i)[''"](user|email|account|no (user|account))[^''"]{0,20}(not found|does ?n.t exist|not registered)'
+  match: throw new Error("User not found")
+  look: the answers for an unknown user and for a wrong password
+  breach: they differ, so attackers learn who has an account
+  fine: both answers and their times are equal

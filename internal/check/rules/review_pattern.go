@@ -16,7 +16,7 @@ var reviewPattern = &check.Rule{
 		if len(p.Corpus.Patterns) == 0 {
 			return
 		}
-		_, faults := review.Patterns(p.Corpus, review.Items(p.Corpus))
+		faults := review.CheckPatterns(p.Corpus, review.Items(p.Corpus))
 		for _, fault := range faults {
 			d := &diag.Diagnostic{
 				File: fault.File, Span: fault.Span, Message: fault.Err.Error(),

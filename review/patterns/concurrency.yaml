@@ -1,0 +1,137 @@
+concurrency/P6/error-of-background-task-only-logged:
+  files: code
+  when: '(?i)\b(s?log|logger|console|tracing)(\.|::)(error|warn|exception|print)|\b(error|warn)!\('
+  inside: '^\s*go func\(|spawn\((async|move)|setInterval\(|def perform\b|\.(submit|execute)\(\(\) ->|(func|def|fn|function) .*(Job|Tasks?|Worker|_job|_task)\('
+  match: "go func() {\n  log.Error(err)"
+  not: "func a() {\n  log.Error(err)"
+  look: who learns that the task has failed
+  breach: only the log does
+  fine: the owner receives the error, or an alert counts it
+
+concurrency/P7/receive-join-or-lock-acquisition:
+  files: code
+  when: '\bexec\.Command\(|\bsubprocess\.(run|check_output|check_call|call)\(|\b(execFile|exec|spawn)\([''"]'
+  unless: '(?i)timeout|signal|deadline|CommandContext'
+  match: execFile("convert", args, done)
+  look: inputs for which the other program never ends
+  breach: the caller waits forever
+  fine: a person sits in front of it and can stop it
+
+concurrency/P8/thread-count-copied-from-another-service:
+  files: code
+  when: 'newFixedThreadPool\(\d+\)|max_workers=\d+|Semaphore\(\d+\)|new Semaphore\(\d+|SetLimit\(\d+\)|pLimit\(\d+\)|ThreadPool\(\d+\)'
+  match: 'ThreadPoolExecutor(max_workers=20)'
+  look: the number of cores, the rate, and the duration behind the number
+  breach: nobody knows where it comes from
+  fine: it is computed, or a comment derives it
+
+concurrency/P9/channel-or-executor-queue:
+  files: code
+  when: 'newCachedThreadPool|new LinkedBlockingQueue<[^>]*>\(\)|unbounded_channel\(|asyncio\.Queue\(\)|queue\.Queue\(\)|Channel\.CreateUnbounded'
+  match: 'let (tx, rx) = mpsc::unbounded_channel();'
+  look: what happens if the reader is slower than the writer
+  breach: the queue grows until the memory is full
+  fine: something else limits the number of entries
+  same: [rust/P1/mpscchannel-between-stages-of-different-speed, python/P5/asyncioqueue-without-limit-between-network]
+
+concurrency/P6/orphan-task:
+  - files: go code
+    when: '^\s*go (func\(|\w[\w.]*\()'
+    unless: 'wg\.|errgroup|\.Wait\(|<-|WaitGroup'
+    match: 'go func() {'
+    look: who waits for the goroutine, stops it, and receives its error
+    breach: nobody does
+    fine: a wait group, an error group, or a channel joins it
+  - files: code javascript
+    when: '\bsetInterval\('
+    unless: clearInterval
+    match: 'setInterval(refresh, 1000);'
+    look: what stops the timer
+    breach: nothing does, so it runs after the page or the service has ended its work
+    fine: it must run as long as the program
+  - files: code
+    when: 'Thread\(.*(daemon=True|\.start\(\))|^\s*(Thread\.new|CompletableFuture\.runAsync|(_ = )?Task\.Run|GlobalScope\.launch)'
+    match: 'Thread(target=send).start()'
+    look: who waits for the task, stops it, and receives its error
+
+concurrency/P9/unbounded-spawn:
+  - files: code
+    when: '^\s*go \w|tokio::spawn\(|create_task\(|\.Go\(func'
+    inside: '^\s*(async )?(for|foreach) .*( in | of | range | : | as )|\.(each\w*|find_each|map) (do|\{) ?\||\.forEach\(|\.map\(async'
+    unless: '(?i)sem|limit|workers'
+    match: "for _, u := range urls {\n  go load(u)"
+    look: how long the list can become
+    breach: a long list starts thousands of tasks at once
+    fine: the list is short by design
+  - files: code
+    when: 'asyncio\.gather\(\*|join_all\('
+    unless: '(?i)semaphore|chunk|batch'
+    match: 'await asyncio.gather(*calls)'
+
+concurrency/P2/polling-flag-in-loop-instead:
+  files: code
+  when: '\b([sS]leep|delay)\(|=> setTimeout\('
+  inside: '^\s*while\b|^\s*(for|loop) \{'
+  unless: '(?i)retr|backoff|attempt'
+  match: "while not done:\n    time.sleep(1)"
+  look: who changes the condition
+  breach: it could wake up this loop, and it never does
+  fine: the condition belongs to another system that sends no events
+
+concurrency/P9/entries-dropped-without-counter:
+  files: go code
+  when: '^\s*case [\w.]+ <- '
+  except: 'struct\{\}'
+  then: '\Adefault:'
+  match: "case queue <- e:\ndefault:"
+  look: what happens if the channel is full
+  breach: the entry is lost and no metric shows it
+  fine: the send is only a wake-up signal
+
+concurrency/P2/sleep-synchronisation:
+  - files: tests
+    when: '\b(time\.Sleep|Thread\.sleep|time\.sleep|waitForTimeout|cy\.wait|tokio::time::sleep|thread::sleep|Task\.Delay)\(\s*[^)\s0''"`@]|asyncio\.sleep\([^0)]|^\s*sleep[ (][\d.]+|setTimeout\((resolve|r|res|done), *[1-9]|\bsetTimeout\([1-9]\d*\)|await (sleep|delay|wait)\(\d'
+    unless: 'fake_?[tT]ime|FakeTimers|synctest|time::pause'
+    match: [time.sleep(2), await page.waitForTimeout(500), 'await new Promise((r) => setTimeout(r, 100));']
+    not: [cy.wait("@users"), await asyncio.sleep(0)]
+    look: what the test waits for, and the event, state, or fake clock that it could await
+    breach: the pause is a guess about how long other code needs
+    fine: the pause itself is what the test is about
+    same:
+      - concurrency/P2/test-or-start-up-code-sleeps
+      - testing/P3/expiry-tested-with-real-pause
+      - go/P4/timesleep100-timemillisecond-before-assertion
+  - files: rust code
+    when: '\bsleep\('
+    inside: 'mod tests?\b|fn test_'
+    match: "mod tests {\n  sleep(second).await;"
+  - files: javascript code
+    when: '^\s*(window\.)?setTimeout\('
+    contains: '\.(focus|click|select|scroll\w*|reload)\('
+    match: "setTimeout(() => {\n  input.focus()\n}, 100)"
+    look: what the timer waits for
+    breach: the delay is a guess about how long rendering or a request takes
+    fine: users are meant to notice the delay
+
+concurrency/P5/lock-across-call:
+  - files: code
+    when: '\.Lock\(\)|with \S*lock\w*:|synchronized ?\('
+    then: '\b(http\.(Get|Post)|client\.Do|requests\.(get|post)|QueryContext|ExecContext|restTemplate|urlopen)'
+    match: "mu.Lock()\ndefer mu.Unlock()\nresp, err := http.Get(url)"
+    look: how long the call can take
+    breach: one slow call stops everybody who needs the lock
+    fine: the lock is released before the call
+  - files: go code
+    when: 'defer .*\.Unlock\(\)'
+    then: '\A([^f].*\n)*.*\b(s?log|logger|os|io|db|client)\.[A-Z]\w+\('
+    match: "defer mu.Unlock()\nlog.Info(\"saved\")"
+
+concurrency/P1/test-and-action-as-two-operations:
+  files: [code java, code csharp]
+  when: 'if \(!\w+\.[cC]ontainsKey\('
+  contains: '\.(put|Add)\('
+  near: Concurrent
+  match: "var m = new ConcurrentHashMap<>();\nif (!m.containsKey(k)) {\n  m.put(k, v);"
+  look: what another thread can do between the two calls
+  breach: both insert, and one value is lost
+  fine: one thread uses the map, or one call does both
