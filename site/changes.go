@@ -53,7 +53,7 @@ type segment struct {
 func (s *builder) changesPage() (view, error) {
 	url := s.changesURL()
 	v := &changesPage{frame: s.frame(url, "changes", kindGenerated, "Changes", inChanges)}
-	v.Description = "What changed in meaning, week by week."
+	v.Description = "Changes to the rules, week by week."
 	violations := s.violationsNow()
 	for _, w := range s.options.Weeks {
 		entry := week{Date: w.End.UTC().Format(time.DateOnly), Day: w.End.UTC().Format("2 January")}

@@ -33,7 +33,7 @@ func (s *builder) collections() []page {
 				of(d, page, "Anti-patterns of "+domainTitle(d), func(s *builder) (view, error) { return s.antiPatternsPage(page), nil })
 			}
 			page := s.corpus.GatheredPage(s.index.Checklists, d)
-			of(d, page, "Review a change of "+domainTitle(d), func(s *builder) (view, error) { return s.reviewOf(page, d), nil })
+			of(d, page, "Review a change: "+domainTitle(d), func(s *builder) (view, error) { return s.reviewOf(page, d), nil })
 		}
 	}
 	add(s.changesURL(), "Changes", (*builder).changesPage)
@@ -53,7 +53,7 @@ func (s *builder) collections() []page {
 		}
 	}
 	for _, d := range s.corpus.Domains {
-		of(d, d.PrintPage(), domainTitle(d)+", to print", func(s *builder) (view, error) { return s.printDomain(d), nil })
+		of(d, d.PrintPage(), domainTitle(d)+" (print version)", func(s *builder) (view, error) { return s.printDomain(d), nil })
 	}
 	if coverage := s.corpus.CoveragePage(); len(s.corpus.Domains) > 0 && !s.corpus.HasDocumentAt(coverage) {
 		add(coverage, "Coverage", (*builder).coveragePage)
@@ -81,9 +81,9 @@ type exhibit struct {
 
 func (s *builder) galleries() []gallery {
 	all := []gallery{
-		{s.index.Violations, "Violations", "violation", "What breaks the rules, by rule.", (*builder).violationsOf},
-		{s.index.Examples, "Examples", "example", "Code from all documents, by the rule that its section is about.", (*builder).examplesOf},
-		{s.index.Comparisons, "Comparisons", "table", "Tables that compare the choices.", (*builder).comparisonsOf},
+		{s.index.Violations, "Violations", "violation", "All violations, grouped by rule.", (*builder).violationsOf},
+		{s.index.Examples, "Examples", "example", "Code examples from all documents, grouped by rule.", (*builder).examplesOf},
+		{s.index.Comparisons, "Comparisons", "table", "Tables that compare design options.", (*builder).comparisonsOf},
 	}
 	return slices.DeleteFunc(all, func(g gallery) bool { return g.url == "" })
 }

@@ -8,14 +8,14 @@ import (
 
 // gaps are the anti-patterns and principles that no text covers yet, each with a link.
 func (s *builder) gaps(page string) []homeGroup {
-	patterns := homeGroup{Title: "Anti-patterns that no document names"}
+	patterns := homeGroup{Title: "Anti-patterns that no document mentions"}
 	for _, a := range s.corpus.AntiPatterns {
 		named := slices.ContainsFunc(s.corpus.AntiPatternUses(a.ID), func(ref *corpus.Reference) bool { return ref.From.Domain != nil })
 		if a.Domain != nil && !named && s.corpus.AntiPattern(a.ID) == a {
 			patterns.Rows = append(patterns.Rows, row{Text: patternName(a), URL: relative(page, s.patternPage(a), a.ID)})
 		}
 	}
-	sections := homeGroup{Title: "Rules that a document applies, but without a section about them"}
+	sections := homeGroup{Title: "Rules that a document applies but has no section for"}
 	for _, d := range s.corpus.Documents {
 		if d.Header == nil || d.Kind != corpus.KindDerived {
 			continue

@@ -78,7 +78,7 @@ func (s *builder) home() (view, error) {
 	}
 	if p.Headline == "" {
 		p.Headline = count(rules, "rule") + " of engineering, each with its reason"
-		p.Lead = "Look up what went wrong, read the rule behind it, and take the check into your next review."
+		p.Lead = "Look up what went wrong, read the rule behind it, and check for it in your next review."
 	}
 	p.Chain = s.homeChain()
 	p.Examples = s.homeExamples(p.Chain)

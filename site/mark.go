@@ -88,7 +88,7 @@ func (r *renderer) mark(t *markTarget) *mark {
 	m := &mark{Span: t.Span}
 	ref := t.ref
 	if t.page != "" {
-		m.href, m.class, m.title = relative(r.page, t.page, t.fragment), "ref", "everything that names it"
+		m.href, m.class, m.title = relative(r.page, t.page, t.fragment), "ref", "all references"
 		return m
 	}
 	if page, fragment, ok := r.s.target(ref); ok {
@@ -113,7 +113,7 @@ func (r *renderer) mark(t *markTarget) *mark {
 		if ref.Bare {
 			return nil
 		}
-		m.class, m.title = "dangling", "nothing is there: "+ref.Text
+		m.class, m.title = "dangling", "not found: "+ref.Text
 	default:
 		return nil
 	}

@@ -62,7 +62,7 @@ func (s *builder) matrixURL() string {
 // matrixPage is the matrix of a corpus that has no matrix document.
 func (s *builder) matrixPage() (view, error) {
 	url := s.matrixURL()
-	v := &gatheredPage{frame: s.frame(url, "gathered", kindGenerated, "Matrix", inMatrix), Lead: "Which rules derive from which core principles."}
+	v := &gatheredPage{frame: s.frame(url, "gathered", kindGenerated, "Matrix", inMatrix), Lead: "The core principles behind each rule."}
 	v.Description, v.Side = v.Lead, s.matrixSide()
 	v.Text = template.HTML(s.generated(matrix.Principles, url)) // escaped by the template
 	return v, nil

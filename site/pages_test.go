@@ -382,7 +382,7 @@ func TestChecklistPage(t *testing.T) {
 
 func TestHomeShowsAWayThrough(t *testing.T) {
 	home := pageOf(t, build(t, archive(large)), "index.html")
-	if got := textOf(only(t, home, "dl", "class", "chain")); got != "BecauseCorrectnessa hang is wrong RuleWaits are BoundedOther P1 Broken byEndless waitA wait without an end Kept byWhich TimerWaits, with a table, example" {
+	if got := textOf(only(t, home, "dl", "class", "chain")); got != "BecauseCorrectnessa hang is wrong RuleWaits are BoundedOther P1 Broken byEndless waitA wait without an end Applied inWhich TimerWaits, with a table, example" {
 		t.Errorf("the chain is %q", got)
 	}
 	if ask := only(t, home, "ul", "class", "ask"); !strings.Contains(textOf(ask), "Who waits for whom?") {

@@ -97,7 +97,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 func contentsOf(v *principlePage) []row {
 	var out []row
 	if v.Keeps.Count > 0 {
-		out = append(out, row{Text: "How to keep it", URL: "#A-keeps"})
+		out = append(out, row{Text: "How to follow it", URL: "#A-keeps"})
 	}
 	if v.Breaks.Count > 0 {
 		out = append(out, row{Text: "What breaks it", URL: "#A-breaks"})

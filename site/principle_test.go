@@ -28,7 +28,7 @@ func TestPrinciplePageSaysWhyAndShowsHow(t *testing.T) {
 	p1 := pageOf(t, build(t, archive(large)), "domains/other/p1.html")
 	for _, at := range []struct{ tag, attribute, value, want string }{
 		{"ul", "class", "because", "C1 Correctnessa hang is wrong"},
-		{"section", "id", "A-keeps", "How to keep it1 Waits Which Timer table, example"},
+		{"section", "id", "A-keeps", "How to follow it1 Waits Which Timer table, example"},
 		{"section", "id", "A-breaks", "What breaks it2 Overview Wait with timeout=0 endless wait Waits No clock"},
 		{"aside", "class", "depends", "What depends on it Applied byWaits What it builds on Sample P1"},
 	} {

@@ -23,7 +23,7 @@ type printed struct {
 func (s *builder) printDomain(d *corpus.Domain) view {
 	url, title := d.PrintPage(), domainTitle(d)
 	v := &printedPage{frame: s.frame(url, "print", kindPrint, title, ""), Lead: count(len(d.Documents), "document") + " on one page."}
-	v.Title, v.Description = title+", to print", title+" on one page, for paper."
+	v.Title, v.Description = title+" (print version)", title+" on one page for printing."
 	for i, doc := range d.Documents {
 		r := s.newRenderer(doc, url, false)
 		r.shift, r.unfolded = 1, true

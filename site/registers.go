@@ -252,7 +252,7 @@ func (s *builder) registerOf(url, title string, wanted func(corpus.RegisterKind)
 	}
 	v.Lead = count(total, "entry")
 	if total != 1 {
-		v.Lead = fmt.Sprintf("%d entries, each with the places that name it.", total)
+		v.Lead = fmt.Sprintf("%d entries, each with its references.", total)
 	}
 	v.Description = title + ": " + v.Lead
 	return v
@@ -326,7 +326,7 @@ func (s *builder) phaseLink(name, url string) template.HTML {
 // phasesPage lists the phases of the roadmap, each with its documents and ids.
 func (s *builder) phasesPage() (view, error) {
 	url := s.index.Phases
-	v := &registerPage{frame: s.frame(url, "register", kindGenerated, "Phases", ""), Filter: s.filter(url, "Filter"), Lead: "The phases in their order, each with what was written in it."}
+	v := &registerPage{frame: s.frame(url, "register", kindGenerated, "Phases", ""), Filter: s.filter(url, "Filter"), Lead: "All phases in order, each with its documents."}
 	v.Description = v.Lead
 	for _, p := range s.phases() {
 		milestone, _, _ := strings.Cut(p.name, " ")

@@ -179,7 +179,7 @@ func (r *renderer) headingText(n *ast.Heading, sec *parse.Section) {
 func (r *renderer) note(sec *parse.Section) {
 	var b strings.Builder
 	if target := r.s.definitionPage(r.doc, sec); target != "" {
-		fmt.Fprintf(&b, `<a href="%s"><b>%s</b>How to keep it, what breaks it</a>`, relative(r.page, target, ""), strings.ToUpper(r.s.shortAnchor(r.doc, sec)))
+		fmt.Fprintf(&b, `<a href="%s"><b>%s</b>How to follow it, what breaks it</a>`, relative(r.page, target, ""), strings.ToUpper(r.s.shortAnchor(r.doc, sec)))
 	}
 	seen := map[string]bool{}
 	for _, ref := range r.doc.References {

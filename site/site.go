@@ -183,7 +183,7 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 		return nil, err
 	}
 	for _, f := range own {
-		if err := s.claim(f.Path, "a file of the site's own"); err != nil {
+		if err := s.claim(f.Path, "a built-in file of the site"); err != nil {
 			return nil, err
 		}
 	}
@@ -230,7 +230,7 @@ func (s *Site) Open(url string) (file fs.File, ok bool, err error) {
 	}
 	file, err = source.OpenFile(s.builder.fsys, name, corpus.MaxAssetSize)
 	if err != nil {
-		err = fmt.Errorf("a document links %s, which cannot be read: %w", name, err)
+		err = fmt.Errorf("a document links to %s, which cannot be read: %w", name, err)
 	}
 	return file, true, err
 }

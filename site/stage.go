@@ -24,7 +24,7 @@ type stage struct {
 const oldSuffix = ".old"
 
 // ErrTaken is returned if another program has locked a folder.
-var ErrTaken = errors.New("another build takes the folder away")
+var ErrTaken = errors.New("another build is removing the folder")
 
 var errNoLocks = errors.New("folders cannot be locked here")
 

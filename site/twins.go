@@ -81,7 +81,7 @@ func (s *builder) principleText(p *corpus.Principle) string {
 		fmt.Fprintf(&b, "Derives from: %s.\n", strings.Join(names, ", "))
 	}
 	if violations := s.corpus.ViolationsOf(p); len(violations) > 0 {
-		b.WriteString("\n## What breaches it\n\n")
+		b.WriteString("\n## What breaks it\n\n")
 		for _, v := range violations {
 			fmt.Fprintf(&b, "- %s (`%s`)\n", v.Text, v.Document.Path)
 		}
@@ -116,7 +116,7 @@ func (s *builder) llms(w io.Writer) error {
 		principles += len(d.Principles)
 	}
 	fmt.Fprintf(&b, "# %s\n\n", s.options.Title)
-	const data = "The linked corpus as data is [atelier.json](atelier.json); all documents in one file are [llms-full.txt](llms-full.txt).\n"
+	const data = "[atelier.json](atelier.json) contains the corpus as data, and [llms-full.txt](llms-full.txt) contains all documents.\n"
 	if s.plain() {
 		fmt.Fprintf(&b, "> %s.\n\n%s", count(len(s.corpus.Documents), "document"), data)
 	} else {

@@ -31,7 +31,7 @@ func Write(dir string, fill func(Sink) error) error {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
-		return fmt.Errorf("cannot make the folder of the site: %w; choose another one with -o", err)
+		return fmt.Errorf("cannot create the output folder: %w; choose another one with -o", err)
 	}
 	clean(dir)
 	s, err := newStage(dir)
@@ -40,10 +40,10 @@ func Write(dir string, fill func(Sink) error) error {
 	}
 	defer s.remove()
 	if err := writeTo(s.path, fill); err != nil {
-		return fmt.Errorf("cannot write the site: %w; %s is as it was; solve this problem, or choose another folder with -o", err, dir)
+		return fmt.Errorf("cannot write the site: %w; %s is unchanged; fix the problem, or choose another folder with -o", err, dir)
 	}
 	if err := swap(s.path, dir); err != nil {
-		return fmt.Errorf("cannot put the site in place: %w; %s is as it was, choose a folder below it or elsewhere with -o", err, dir)
+		return fmt.Errorf("cannot put the site in place: %w; %s is unchanged; choose a subfolder or another folder with -o", err, dir)
 	}
 	return nil
 }
@@ -57,7 +57,7 @@ func Replaceable(dir string) (string, error) {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		if _, err := os.Lstat(dir); err == nil {
-			return "", fmt.Errorf("%s is a symbolic link to nothing: remove it, or choose another folder with -o", dir)
+			return "", fmt.Errorf("%s is a broken symbolic link: remove it, or choose another folder with -o", dir)
 		}
 		return filepath.Clean(dir), nil
 	case err == nil:
@@ -65,7 +65,7 @@ func Replaceable(dir string) (string, error) {
 	}
 	info, err := os.Stat(dir)
 	if err == nil && !info.IsDir() {
-		return "", fmt.Errorf("%s is no folder, and nothing was written: choose a folder with -o", dir)
+		return "", fmt.Errorf("%s isn't a folder, so nothing was written: choose a folder with -o", dir)
 	}
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -75,10 +75,10 @@ func Replaceable(dir string) (string, error) {
 		return dir, nil
 	}
 	if !exists(filepath.Join(dir, MarkerFile)) {
-		return "", fmt.Errorf("%s is %w and holds files, so nothing was written: choose another folder with -o", dir, ErrForeignFolder)
+		return "", fmt.Errorf("%s was %w and contains files, so nothing was written: choose another folder with -o", dir, ErrForeignFolder)
 	}
 	if exists(filepath.Join(dir, ".git")) {
-		return "", fmt.Errorf("%s holds a .git that a build would throw away, so nothing was written: build into another folder with -o, and copy the site", dir)
+		return "", fmt.Errorf("%s contains .git, which a build would delete, so nothing was written: build into another folder with -o, and copy the site", dir)
 	}
 	return dir, nil
 }

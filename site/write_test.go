@@ -105,7 +105,7 @@ func TestOldSiteIsPutBack(t *testing.T) {
 	old := ".site.0123456789abcdef" + oldSuffix
 	put(t, dir, old+"/"+MarkerFile, old+"/index.html")
 	site := filepath.Join(dir, "site")
-	if err := Write(site, given([]File{{Path: "../outside.html", Content: nil}})); err == nil || !strings.Contains(err.Error(), "is as it was") {
+	if err := Write(site, given([]File{{Path: "../outside.html", Content: nil}})); err == nil || !strings.Contains(err.Error(), "is unchanged") {
 		t.Errorf("a page outside of the site gives %v", err)
 	}
 	if diff := cmp.Diff([]string{"site"}, names(t, dir)); diff != "" {
@@ -162,8 +162,8 @@ func TestReplaceable(t *testing.T) {
 		}
 	}
 	faults := map[string]string{
-		"foreign": "holds files", "to-foreign": "holds files", "pages": "holds a .git", "file": "is no folder", "file/below": "choose another folder",
-		"to-nothing": "link to nothing",
+		"foreign": "contains files", "to-foreign": "contains files", "pages": "contains .git", "file": "isn't a folder", "file/below": "choose another folder",
+		"to-nothing": "broken symbolic link",
 	}
 	for _, name := range slices.Sorted(maps.Keys(faults)) {
 		before := names(t, dir)

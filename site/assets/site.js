@@ -207,7 +207,7 @@
       out.textContent = `${n} of ${seen.length}`;
       $(".none").hidden = seen.length > 0;
       for (const b of all(".filter button")) b.disabled = !seen.length;
-      reset.textContent = !done.size && undone.length ? "Undo" : "Start again";
+      reset.textContent = !done.size && undone.length ? "Undo" : "Start over";
     };
     for (const p of picks) {
       p.checked = chosen.has(p.dataset.doc);

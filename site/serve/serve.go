@@ -151,12 +151,12 @@ const (
 // ServeHTTP implements [http.Handler].
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !s.allowed(r) {
-		http.Error(w, "This preview answers to the names of this machine only. Give atelier serve another one with --addr.", http.StatusForbidden)
+		http.Error(w, "This preview accepts only local host names. To use another name, run atelier serve with --addr.", http.StatusForbidden)
 		return
 	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")
-		http.Error(w, "Only GET and HEAD.", http.StatusMethodNotAllowed)
+		http.Error(w, "Only GET and HEAD requests are allowed.", http.StatusMethodNotAllowed)
 		return
 	}
 	header := w.Header()
@@ -204,7 +204,7 @@ func (s *Server) page(w http.ResponseWriter, r *http.Request) {
 		send(w, r, http.StatusInternalServerError, ".html", live(errorPage("The corpus cannot be loaded", state.fault.Error(), reloads)))
 		return
 	case state.site == nil:
-		send(w, r, http.StatusServiceUnavailable, ".html", live(errorPage("The corpus is being loaded", "this takes a moment", "The page follows.")))
+		send(w, r, http.StatusServiceUnavailable, ".html", live(errorPage("The corpus is being loaded", "this takes a moment", "The page will reload automatically.")))
 		return
 	}
 	site := state.site
@@ -252,7 +252,7 @@ func live(content []byte, token string) []byte {
 }
 
 // reloads tells the reader of an error what to do.
-const reloads = "Fix the file. The page then reloads by itself."
+const reloads = "Fix the file. The page will reload automatically."
 
 // errorPage stands in the place of a page. The errors of a corpus or configuration
 // name their place as file:line:column.

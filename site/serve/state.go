@@ -65,7 +65,7 @@ func (s *Server) loadToken(of *state) string { return fmt.Sprintf("%s-%d-", s.st
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	flusher, ok := w.(http.Flusher)
 	if !ok {
-		http.Error(w, "Streaming is not possible here.", http.StatusInternalServerError)
+		http.Error(w, "This connection doesn't support streaming.", http.StatusInternalServerError)
 		return
 	}
 	seen := r.URL.Query().Get("seen")
