@@ -1,6 +1,6 @@
-// Package config holds what a team may choose about its corpus: where it
-// stands, what is generated, and how strict the rules are. A standard tree
-// needs no file; [Default] describes it.
+// Package config contains the settings of a corpus: where its files are, what is
+// generated, and how strict the rules are. A standard tree needs no file;
+// [Default] describes it.
 package config
 
 import (
@@ -49,7 +49,7 @@ type Config struct {
 	Ignores []Ignore
 	// Severity overrides the severity of rules or groups.
 	Severity map[string]diag.Severity
-	// NotCitations are texts that look like citations and are none, such as
+	// NotCitations are texts that look like citations but aren't, such as
 	// "C4 model".
 	NotCitations []string
 	// UncheckedLinks are the beginnings of destinations that lead to the published
@@ -164,7 +164,7 @@ type placedFile struct {
 func WebAddress(address string) error {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "" {
-		return fmt.Errorf("%q is not the address of a folder on the web, such as https://example.org/principles/", address)
+		return fmt.Errorf("%q isn't a valid base URL; use a URL such as https://example.org/principles/", address)
 	}
 	return nil
 }
@@ -312,7 +312,7 @@ func (c *Config) Ignored(rule, path string) bool {
 const mostSuggestions = 10
 
 // DeadGlobs are the globs of the file that match none of the paths, as one
-// error: a glob that matches nothing is a typing error that hides documents.
+// error: a glob that matches nothing is a typo that hides documents.
 func (c *Config) DeadGlobs(paths []string) error {
 	var faults []error
 	for _, g := range c.globs {

@@ -53,7 +53,7 @@ func TestUncheckedLinks(t *testing.T) {
 	if !c.Unchecked("../153#part") || c.Unchecked("153") || c.Unchecked("api/") {
 		t.Error("the wrong links are unchecked")
 	}
-	if err := c.DeadLinks([]string{"../153", "a.md"}); err == nil || err.Error() != `x.yaml:3:5: no link starts with "/api/", which uncheckedLinks names` {
+	if err := c.DeadLinks([]string{"../153", "a.md"}); err == nil || err.Error() != `x.yaml:3:5: no link starts with "/api/"; remove it from uncheckedLinks` {
 		t.Errorf("dead entries: %v", err)
 	}
 	if _, err := Parse("x.yaml", []byte(`uncheckedLinks: [""]`), known); err == nil {
@@ -96,44 +96,44 @@ func TestCodePaths(t *testing.T) {
 func TestFaults(t *testing.T) {
 	for text, want := range map[string]string{
 		"a: [":                                   "x.yaml:1:",
-		"- a\n":                                  "x.yaml:1:1: the configuration is a list of keys and values",
-		"nope: 1\n":                              "x.yaml:1:1: there is no key",
-		"severity:\n  link: 3\n":                 "x.yaml:2:9: a severity is a text",
+		"- a\n":                                  "x.yaml:1:1: the configuration must contain “key: value” pairs",
+		"nope: 1\n":                              "x.yaml:1:1: unknown key",
+		"severity:\n  link: 3\n":                 "x.yaml:2:9: a severity must be a string",
 		"severity:\n  lnk: off\n":                "x.yaml:2:3: no rule",
-		"severity: off\n":                        "x.yaml:1:11: severity is a list",
-		"collections: [\"[\"]\n":                 "x.yaml:1:15: \"[\" is no valid glob",
-		"ignore: /abs\n":                         "x.yaml:1:9: \"/abs\": globs are relative",
-		"manifest: ../up.md\n":                   "x.yaml:1:11: manifest is a path below",
+		"severity: off\n":                        "x.yaml:1:11: severity must contain",
+		"collections: [\"[\"]\n":                 "x.yaml:1:15: \"[\" isn't a valid glob",
+		"ignore: /abs\n":                         "x.yaml:1:9: \"/abs\": globs must be relative",
+		"manifest: ../up.md\n":                   "x.yaml:1:11: manifest must be a path inside",
 		"site:\n  tilte: x\n":                    "x.yaml:2:3: site has no key",
-		"nope: 1\nsite: 2\n":                     "x.yaml:2:7: site is a list",
-		"ignores:\n  - rule: link\n":             "x.yaml:2:5: an entry of ignores has",
+		"nope: 1\nsite: 2\n":                     "x.yaml:2:7: site must contain",
+		"ignores:\n  - rule: link\n":             "x.yaml:2:5: each entry in ignores needs",
 		"matrix: a\nmatrix: b\n":                 "x.yaml:2:1:",
-		"paths: a\n":                             "x.yaml:1:8: paths is a list of keys",
-		"paths:\n  \"[\": a\n":                   "x.yaml:2:3: \"[\" is no valid glob",
-		"paths:\n  /a: b\n":                      "x.yaml:2:3: \"/a\": globs are relative",
-		"paths:\n  a: []\n":                      "x.yaml:2:3: the glob \"a\" of paths names no domain",
+		"paths: a\n":                             "x.yaml:1:8: paths must contain",
+		"paths:\n  \"[\": a\n":                   "x.yaml:2:3: \"[\" isn't a valid glob",
+		"paths:\n  /a: b\n":                      "x.yaml:2:3: \"/a\": globs must be relative",
+		"paths:\n  a: []\n":                      "x.yaml:2:3: the glob \"a\" in paths needs at least one domain",
 		"paths:\n  a: [{b: c}]\n":                "x.yaml:2:",
-		"a\xff":                                  "x.yaml:1:1: the configuration is no UTF-8 text: byte 1 (0xff)",
-		"collections: []\n":                      "x.yaml:1:14: collections names nothing",
-		"collections:\n":                         "x.yaml:1:14: collections names nothing",
-		"collections: a/../../b\n":               "x.yaml:1:14: \"a/../../b\": globs are relative",
-		"collections: &a [b]\n":                  "x.yaml:1:14: anchors, aliases and tags are not read here: write the value out",
-		"severity: &a {link: off}\n":             "x.yaml:1:11: anchors",
-		"manifest: !!str a\n":                    "x.yaml:1:11: anchors",
-		"severity: {<<: {link: off}}\n":          "x.yaml:1:12: keys are written plainly here",
-		"? manifest\n: a\n":                      "x.yaml:1:1: keys are written plainly here",
-		"manifest: a/../../b.md\n":               "x.yaml:1:11: manifest is a path below",
-		"manifest: C:\\a.md\n":                   "x.yaml:1:11: manifest is a path below",
-		"matrix: .\n":                            "x.yaml:1:9: matrix is a path below",
-		"review: ./review\n":                     "x.yaml:1:9: review is a path below",
-		"phase: 3\n":                             "x.yaml:1:8: phase is a text",
-		"manifest: a\n---\nroadmap: b\n":         "x.yaml:3:1: the configuration is one YAML document",
+		"a\xff":                                  "x.yaml:1:1: the configuration isn't valid UTF-8: byte 1 (0xff)",
+		"collections: []\n":                      "x.yaml:1:14: collections is empty",
+		"collections:\n":                         "x.yaml:1:14: collections is empty",
+		"collections: a/../../b\n":               "x.yaml:1:14: \"a/../../b\": globs must be relative",
+		"collections: &a [b]\n":                  "x.yaml:1:14: YAML anchors, aliases, and tags aren't supported; write the value itself",
+		"severity: &a {link: off}\n":             "x.yaml:1:11: YAML anchors",
+		"manifest: !!str a\n":                    "x.yaml:1:11: YAML anchors",
+		"severity: {<<: {link: off}}\n":          "x.yaml:1:12: merge keys",
+		"? manifest\n: a\n":                      "x.yaml:1:1: merge keys",
+		"manifest: a/../../b.md\n":               "x.yaml:1:11: manifest must be a path inside",
+		"manifest: C:\\a.md\n":                   "x.yaml:1:11: manifest must be a path inside",
+		"matrix: .\n":                            "x.yaml:1:9: matrix must be a path inside",
+		"review: ./review\n":                     "x.yaml:1:9: review must be a path inside",
+		"phase: 3\n":                             "x.yaml:1:8: phase must be a string",
+		"manifest: a\n---\nroadmap: b\n":         "x.yaml:3:1: a second YAML document",
 		"\tmanifest: a\n":                        "x.yaml:1:",
-		"site: {baseURL: here}\n":                "x.yaml:1:17: site.baseURL: \"here\" is not the address of a folder on the web",
-		"site: {repository: git@a:b}\n":          "x.yaml:1:20: site.repository: \"git@a:b\" is not the address",
-		"ignores:\n  - {rule: link, paths: a}\n": "x.yaml:2:6: an entry of ignores has a rule, paths and a reason, and this one has no reason",
+		"site: {baseURL: here}\n":                "x.yaml:1:17: site.baseURL: \"here\" isn't a valid base URL",
+		"site: {repository: git@a:b}\n":          "x.yaml:1:20: site.repository: \"git@a:b\" isn't a valid base URL",
+		"ignores:\n  - {rule: link, paths: a}\n": "x.yaml:2:6: each entry in ignores needs a rule, paths, and a reason, but this one has no reason",
 		"ignores:\n  - {rule: lnk, pats: a}\n":   "x.yaml:2:12: no rule or group is named \"lnk\"\nx.yaml:2:17: an entry of ignores has no key \"pats\"",
-		"a: " + strings.Repeat("[", 101):         "x.yaml:1:104: the configuration is nested more than 100 deep here",
+		"a: " + strings.Repeat("[", 101):         "x.yaml:1:104: the configuration is nested more than 100 levels deep",
 		strings.Repeat("a", 1<<17+1):             "x.yaml:1:1: the configuration is 131073 bytes long",
 	} {
 		if _, err := Parse("x.yaml", []byte(text), known); err == nil || !strings.Contains(err.Error(), want) {
@@ -205,9 +205,9 @@ func TestMissingFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := `x.yaml:2:10: there is no file "lists.md", which roadmap names; did you mean "list.md"?
-x.yaml:4:9: there is no folder "matrixes", which matrix names; did you mean "matrices"?
-x.yaml:5:8: there is no file "review", which phase names; did you mean "review/x.md"?`
+	want := `x.yaml:2:10: there is no file "lists.md"; create it, or correct the roadmap setting; did you mean "list.md"?
+x.yaml:4:9: there is no folder "matrixes"; create it, or correct the matrix setting; did you mean "matrices"?
+x.yaml:5:8: there is no file "review"; create it, or correct the phase setting; did you mean "review/x.md"?`
 	if err := c.MissingFiles(find, paths); err == nil || err.Error() != want {
 		t.Errorf("got %v", err)
 	}

@@ -29,9 +29,9 @@ func globFault(glob string) string {
 	case len(glob) > longestGlob:
 		return fmt.Sprintf("the glob %q is longer than %d bytes: write several short globs", shown, longestGlob)
 	case !doublestar.ValidatePattern(glob):
-		return fmt.Sprintf("%q is no valid glob", glob)
+		return fmt.Sprintf("%q isn't a valid glob", glob)
 	case !below(glob):
-		return fmt.Sprintf("%q: globs are relative to the corpus root, with forward slashes", glob)
+		return fmt.Sprintf("%q: globs must be relative to the corpus root and use forward slashes", glob)
 	case strings.Count(glob, "/") > mostFolders:
 		return fmt.Sprintf("the glob %q has more than %d folders: write “**” for several folders", shown, mostFolders)
 	case alternatives(glob) > mostAlternatives:

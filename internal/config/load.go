@@ -50,16 +50,16 @@ type Known struct {
 func Parse(name string, content []byte, known Known) (*Config, error) {
 	c := Default()
 	if len(content) > maxSize {
-		return nil, &Error{name, 1, 1, fmt.Sprintf("the configuration is %d bytes long; the bound is %d", len(content), maxSize)}
+		return nil, &Error{name, 1, 1, fmt.Sprintf("the configuration is %d bytes long; the limit is %d", len(content), maxSize)}
 	}
 	if at := source.Invalid(content); at >= 0 {
 		line := bytes.Count(content[:at], []byte("\n")) + 1
-		return nil, &Error{name, line, 1, fmt.Sprintf("the configuration is no UTF-8 text: byte %d (0x%02x) cannot be read", at, content[at])}
+		return nil, &Error{name, line, 1, fmt.Sprintf("the configuration isn't valid UTF-8: byte %d (0x%02x) cannot be read", at, content[at])}
 	}
 	text := source.NewFile(name, content)
 	if at := source.YAMLTooDeep(text.Text); at >= 0 {
 		place := text.Position(at)
-		return nil, &Error{name, place.Line, place.Column, fmt.Sprintf("the configuration is nested more than %d deep here", source.DeepestYAML)}
+		return nil, &Error{name, place.Line, place.Column, fmt.Sprintf("the configuration is nested more than %d levels deep", source.DeepestYAML)}
 	}
 	file, err := parser.ParseBytes([]byte(text.Text), 0)
 	if err != nil {
@@ -72,7 +72,7 @@ func Parse(name string, content []byte, known Known) (*Config, error) {
 			continue
 		}
 		if i > 0 {
-			r.fault(doc.Body, "the configuration is one YAML document, and another starts here")
+			r.fault(doc.Body, "a second YAML document starts here; merge it into the first one")
 			break
 		}
 		r.top(doc.Body)
@@ -147,12 +147,12 @@ func (r *reader) pairs(n ast.Node, what string) []*ast.MappingValueNode {
 		pairs = []*ast.MappingValueNode{n}
 	case *ast.NullNode:
 	default:
-		r.unlike(n, "%s is a list of keys and values", what)
+		r.unlike(n, "%s must contain “key: value” pairs", what)
 	}
 	return slices.DeleteFunc(pairs, func(pair *ast.MappingValueNode) bool {
 		switch pair.Key.(type) {
 		case *ast.MergeKeyNode, *ast.MappingKeyNode:
-			r.fault(pair.Key, "keys are written plainly here, as in “key: value”")
+			r.fault(pair.Key, "merge keys and complex keys aren't supported; write “key: value”")
 			return true
 		}
 		return false
@@ -163,7 +163,7 @@ func (r *reader) pairs(n ast.Node, what string) []*ast.MappingValueNode {
 func (r *reader) unlike(n ast.Node, format string, args ...any) {
 	switch n.(type) {
 	case *ast.AnchorNode, *ast.AliasNode, *ast.TagNode:
-		r.fault(n, "anchors, aliases and tags are not read here: write the value out")
+		r.fault(n, "YAML anchors, aliases, and tags aren't supported; write the value itself")
 	default:
 		r.fault(n, format, args...)
 	}
@@ -205,11 +205,11 @@ func (r *reader) top(n ast.Node) {
 			for _, k := range keys {
 				names = append(names, k.name)
 			}
-			r.fault(pair.Key, "there is no key %q%s", name, r.known.DidYouMean(name, names))
+			r.fault(pair.Key, "unknown key %q%s", name, r.known.DidYouMean(name, names))
 			continue
 		}
 		if seen[name] {
-			r.fault(pair.Key, "the key %q stands twice", name)
+			r.fault(pair.Key, "the key %q appears twice", name)
 			continue
 		}
 		seen[name] = true
@@ -225,7 +225,7 @@ func (r *reader) text(n ast.Node, what string) (string, bool) {
 	case *ast.LiteralNode:
 		return strings.TrimRight(n.Value.Value, "\n"), true
 	}
-	r.unlike(n, "%s is a text", what)
+	r.unlike(n, "%s must be a string", what)
 	return "", false
 }
 
@@ -264,7 +264,7 @@ func (r *reader) uncheckedLinks(n ast.Node) {
 			r.fault(n, "an entry of uncheckedLinks is empty, so no link would be checked")
 		default:
 			r.config.UncheckedLinks = append(r.config.UncheckedLinks, start)
-			r.config.links = append(r.config.links, placedText{start, r.faultAt(n, "no link starts with %q, which uncheckedLinks names", start)})
+			r.config.links = append(r.config.links, placedText{start, r.faultAt(n, "no link starts with %q; remove it from uncheckedLinks", start)})
 		}
 	})
 }
@@ -278,7 +278,7 @@ func (r *reader) codePaths(n ast.Node) {
 		case !r.validGlob(pair.Key, glob):
 			continue
 		case seen[glob]:
-			r.fault(pair.Key, "the glob %q stands twice in paths", glob)
+			r.fault(pair.Key, "the glob %q appears twice in paths", glob)
 			continue
 		}
 		seen[glob] = true
@@ -289,7 +289,7 @@ func (r *reader) codePaths(n ast.Node) {
 			}
 		})
 		if len(mapping.Domains) == 0 {
-			r.fault(pair.Key, "the glob %q of paths names no domain", glob)
+			r.fault(pair.Key, "the glob %q in paths needs at least one domain", glob)
 			continue
 		}
 		r.config.CodePaths = append(r.config.CodePaths, mapping)
@@ -306,7 +306,7 @@ func (r *reader) globs(n ast.Node, what string, to *[]string) {
 	})
 	*to = out
 	if len(out) == 0 && what == "collections" && len(r.faults) == 0 {
-		r.fault(n, "collections names nothing, so there would be no documents")
+		r.fault(n, "collections is empty; add a glob such as “**/*.md”")
 	}
 }
 
@@ -321,7 +321,7 @@ func (r *reader) glob(n ast.Node, what string) (string, bool) {
 	if what == "collections" || what == "pages" {
 		files = "Markdown file (*.md)"
 	}
-	r.config.globs = append(r.config.globs, placedText{glob, r.faultAt(n, "the glob %q of %s matches no %s", glob, what, files)})
+	r.config.globs = append(r.config.globs, placedText{glob, r.faultAt(n, "the glob %q in %s matches no %s", glob, what, files)})
 	return glob, true
 }
 
@@ -346,11 +346,11 @@ func (r *reader) path(n ast.Node, what string, to *string) {
 		return
 	}
 	if !below(path) || path == "" || strings.ContainsAny(path, "\n") {
-		r.fault(n, "%s is a path below the corpus root, with forward slashes", what)
+		r.fault(n, "%s must be a path inside the corpus root, with forward slashes", what)
 		return
 	}
 	if Hidden(path) {
-		r.fault(n, "%s names %q, and atelier reads no path with a name that starts with a dot: rename it", what, path)
+		r.fault(n, "%s names %q, but atelier skips names that start with a dot; rename it", what, path)
 		return
 	}
 	*to = strings.TrimSuffix(path, "/")
@@ -368,7 +368,7 @@ func (r *reader) existing(n ast.Node, kind, what string, to *string) {
 		r.fault(n, "%s names %q, which is not a Markdown file: rename it so that it ends in .md", what, *to)
 		return
 	}
-	r.config.files = append(r.config.files, placedFile{placedText{*to, r.faultAt(n, "there is no %s %q, which %s names", kind, *to, what)}, kind == "folder"})
+	r.config.files = append(r.config.files, placedFile{placedText{*to, r.faultAt(n, "there is no %s %q; create it, or correct the %s setting", kind, *to, what)}, kind == "folder"})
 }
 
 // below reports whether a path or glob stays below the corpus root, as it is
@@ -416,7 +416,7 @@ func (r *reader) severity(n ast.Node) {
 		}
 		severity, known := diag.ParseSeverity(name)
 		if !known {
-			r.fault(pair.Value, "%q is no severity (error, warning, info, off)%s", name, r.known.DidYouMean(name, []string{"error", "warning", "info", "off"}))
+			r.fault(pair.Value, "%q isn't a severity (error, warning, info, off)%s", name, r.known.DidYouMean(name, []string{"error", "warning", "info", "off"}))
 			continue
 		}
 		r.config.Severity[rule] = severity
@@ -455,7 +455,7 @@ func (r *reader) ignores(n ast.Node) {
 			}
 		}
 		if len(missing) > 0 {
-			r.fault(n, "an entry of ignores has a rule, paths and a reason, and this one has no %s", strings.Join(missing, " and no "))
+			r.fault(n, "each entry in ignores needs a rule, paths, and a reason, but this one has no %s", strings.Join(missing, " and no "))
 			return
 		}
 		r.config.Ignores = append(r.config.Ignores, ignore)
