@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"flag"
 	"fmt"
 	"maps"
 	"os"
@@ -11,10 +12,11 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"atelier/internal/check/checktest"
 	"atelier/internal/config"
 	"atelier/internal/parse"
 )
+
+var update = flag.Bool("update", false, "write the generated pages")
 
 // TestGeneratedPages checks that the pages about commands and settings are up to
 // date. With -update, it writes them.
@@ -23,7 +25,7 @@ func TestGeneratedPages(t *testing.T) {
 		"../../docs/commands.md": commandsPage(),
 		"../../docs/settings.md": settingsPage(t),
 	} {
-		if checktest.Updating() {
+		if *update {
 			if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
 				t.Fatal(err)
 			}

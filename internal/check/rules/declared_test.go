@@ -8,7 +8,6 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/corpus"
 )
 
@@ -42,7 +41,7 @@ func changedBase(t *testing.T, edits ...edit) *corpus.Corpus {
 		}
 		files[e.path] = []byte(strings.Replace(text, e.before, e.after, 1))
 	}
-	return checktest.Load(t, files, All())
+	return Load(t, files, All())
 }
 
 // findingsOf are the findings of one rule in a check by all of them.
@@ -50,7 +49,7 @@ func findingsOf(c *corpus.Corpus, rule *check.Rule) []string {
 	var out []string
 	for _, d := range check.Run(c, All()) {
 		if d.Rule == rule.Name {
-			out = append(out, checktest.Concise(d))
+			out = append(out, Concise(d))
 		}
 	}
 	return out

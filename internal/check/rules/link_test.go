@@ -10,7 +10,6 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 )
@@ -56,7 +55,7 @@ func edited(t *testing.T, edits ...edit) *corpus.Corpus {
 			tree[e.file] = []byte(strings.Replace(text, e.before, e.after, 1))
 		}
 	}
-	return checktest.Load(t, tree, rules.All())
+	return rules.Load(t, tree, rules.All())
 }
 
 // linkRules are the rules under test, with others that stand for rules which
@@ -164,7 +163,7 @@ func TestLinkOtherEnds(t *testing.T) {
 		t.Run(test.rule+" "+test.name, func(t *testing.T) {
 			for _, d := range check.Run(edited(t, test.edits...), linkRules(t)) {
 				if d.Rule != test.rule {
-					t.Errorf("unexpected: %s", checktest.Concise(d))
+					t.Errorf("unexpected: %s", rules.Concise(d))
 					continue
 				}
 				got := []string{d.Hint, d.Target}
@@ -185,7 +184,7 @@ func TestLinkOtherEnds(t *testing.T) {
 func TestManifestRowsAreNoReferences(t *testing.T) {
 	row := "| `domains/sample/lost.md` | Lost | v0.2 P1 | complete |\n| `domains/sample/Topic.md` | Topic | v0.2 P1 | complete |\n"
 	for _, d := range check.Run(edited(t, edit{"MANIFEST.md", lastRow, lastRow + row}), linkRules(t)) {
-		t.Errorf("unexpected: %s", checktest.Concise(d))
+		t.Errorf("unexpected: %s", rules.Concise(d))
 	}
 }
 
@@ -200,7 +199,7 @@ func TestGeneratedText(t *testing.T) {
 	text := "## Shape\n\n`domains/sample/gone` [a](gone.md) [b][c] [d][gone] [e](my file.md) `domains/sample/topic`\n\n[c]: gone.md\n\n" +
 		"The cost is the sum of setup time\n+ teardown time\n"
 	for _, d := range check.Run(edited(t, edit{olderDoc, "## What Violates", begin + text + end + "\n## What Violates"}), selected) {
-		t.Errorf("unexpected: %s", checktest.Concise(d))
+		t.Errorf("unexpected: %s", rules.Concise(d))
 	}
 	found := check.Run(edited(t, edit{olderDoc, "## What Violates", begin + text + end + "\n## What Violates"}, acknowledges(olderDoc, sampleDoc)), selected)
 	if len(found) != 1 || found[0].Rule != "link/unused-acknowledgement" {
@@ -214,7 +213,7 @@ func TestPlannedEnds(t *testing.T) {
 	for _, row := range []string{"| Topic — Derived Rules | v0.2 P1 | complete |", "| Patterns — Derived Rules | v0.1 P2 | complete |"} {
 		c := edited(t, acknowledges(olderDoc, sampleDoc), edit{"MANIFEST.md", row, strings.Replace(row, "complete", "planned", 1)})
 		for _, d := range check.Run(c, linkRules(t)) {
-			t.Errorf("unexpected: %s", checktest.Concise(d))
+			t.Errorf("unexpected: %s", rules.Concise(d))
 		}
 	}
 }

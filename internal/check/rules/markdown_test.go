@@ -7,7 +7,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/check/rules"
 	"atelier/internal/diag"
 )
@@ -15,7 +14,7 @@ import (
 // markdownFindings are what a rule of the group markdown finds in one document.
 func markdownFindings(t *testing.T, rule, text string) []*diag.Diagnostic {
 	t.Helper()
-	c := checktest.Load(t, map[string][]byte{"review/notes.md": []byte("# Notes\n\n" + text)}, rules.All())
+	c := rules.Load(t, map[string][]byte{"review/notes.md": []byte("# Notes\n\n" + text)}, rules.All())
 	var out []*diag.Diagnostic
 	for _, d := range check.Run(c, rules.All()) {
 		if d.Rule == "markdown/"+rule {
@@ -53,7 +52,7 @@ func TestMarkdownFixes(t *testing.T) {
 			found := markdownFindings(t, test.rule, test.before)
 			if test.after == "" {
 				if len(found) > 0 {
-					t.Fatalf("%q: got %s", test.before, checktest.Concise(found[0]))
+					t.Fatalf("%q: got %s", test.before, rules.Concise(found[0]))
 				}
 				return
 			}
@@ -70,7 +69,7 @@ func TestMarkdownFixes(t *testing.T) {
 			}
 			for _, d := range markdownFindings(t, test.rule, after) {
 				if d.Message == found[0].Message {
-					t.Errorf("left after the fix: %s", checktest.Concise(d))
+					t.Errorf("left after the fix: %s", rules.Concise(d))
 				}
 			}
 		})

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/check/rules"
 )
 
@@ -29,14 +28,14 @@ func TestRulesPage(t *testing.T) {
 		if want[path] != "" {
 			continue
 		}
-		if !checktest.Updating() {
+		if !*rules.Update {
 			t.Errorf("%s is the page of no rule", path)
 		} else if err := os.Remove(path); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for path, text := range want {
-		if checktest.Updating() {
+		if *rules.Update {
 			if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
 				t.Fatal(err)
 			}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/check/rules"
 	"atelier/internal/config"
 	"atelier/internal/diag"
@@ -39,7 +38,7 @@ func TestFormerNames(t *testing.T) {
 		if !strings.Contains(name, "/") {
 			continue // a comment can't name a group
 		}
-		c := checktest.Load(t, map[string][]byte{"domains/a/first-principles.md": []byte("# A\n\n<!-- atelier:ignore " + name + ": why -->\n\nText.\n")}, all)
+		c := rules.Load(t, map[string][]byte{"domains/a/first-principles.md": []byte("# A\n\n<!-- atelier:ignore " + name + ": why -->\n\nText.\n")}, all)
 		found := check.Check(c, all, check.Options{}).Diagnostics
 		if !slices.ContainsFunc(found, func(d *diag.Diagnostic) bool {
 			return d.Message == message && d.Severity == diag.Warning && d.Fix != nil
@@ -53,7 +52,7 @@ func TestFormerNames(t *testing.T) {
 func TestFormerNamesKeepWorking(t *testing.T) {
 	all, link := rules.All(), "See [the notes][lost].\n"
 	load := func(text string) []*diag.Diagnostic {
-		c := checktest.Load(t, map[string][]byte{"domains/a/first-principles.md": []byte("# A\n\n" + text)}, all)
+		c := rules.Load(t, map[string][]byte{"domains/a/first-principles.md": []byte("# A\n\n" + text)}, all)
 		found := check.Check(c, all, check.Options{}).Diagnostics
 		return slices.DeleteFunc(found, func(d *diag.Diagnostic) bool { return d.Rule != "link/malformed" })
 	}
@@ -64,7 +63,7 @@ func TestFormerNamesKeepWorking(t *testing.T) {
 		t.Errorf("a comment with the old name has no effect: %s", found[0].Message)
 	}
 
-	c := checktest.Load(t, map[string][]byte{"domains/a/first-principles.md": []byte("# A\n\n" + link)}, all)
+	c := rules.Load(t, map[string][]byte{"domains/a/first-principles.md": []byte("# A\n\n" + link)}, all)
 	old := *load(link)[0]
 	old.Rule = "link/undefined-label"
 	ds := []*diag.Diagnostic{&old}

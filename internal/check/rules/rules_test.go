@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/check/rules"
 )
 
@@ -15,5 +14,5 @@ func TestCatalogue(t *testing.T) {
 }
 
 func TestCases(t *testing.T) {
-	checktest.Run(t, "testdata", rules.All())
+	rules.RunCases(t, "testdata", rules.All())
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/check/rules"
 	"atelier/internal/config"
 	"atelier/internal/corpus"
@@ -30,7 +29,7 @@ func group(t *testing.T, fsys fs.FS, groups ...string) []string {
 	}
 	var out []string
 	for _, d := range check.Run(c, selected) {
-		out = append(out, checktest.Concise(d))
+		out = append(out, rules.Concise(d))
 	}
 	return out
 }

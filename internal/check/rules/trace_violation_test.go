@@ -9,7 +9,6 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"atelier/internal/check"
-	"atelier/internal/check/checktest"
 	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
@@ -71,7 +70,7 @@ func TestUnsafeFixes(t *testing.T) {
 	} {
 		t.Run(test.rule, func(t *testing.T) {
 			files := sample(t, test.before, test.after)
-			found := findings(t, checktest.Load(t, files, rules.All()), test.rule)
+			found := findings(t, rules.Load(t, files, rules.All()), test.rule)
 			if len(found) != 1 || found[0].Fix == nil || found[0].Fix.Safe {
 				t.Fatalf("got %d findings, want one with a fix that is not safe", len(found))
 			}
@@ -80,8 +79,8 @@ func TestUnsafeFixes(t *testing.T) {
 				t.Errorf("the fixed file lacks %q:\n%s", test.want, content)
 			}
 			files[samplePath] = content
-			for _, d := range findings(t, checktest.Load(t, files, rules.All()), test.rule) {
-				t.Errorf("left after the fix: %s", checktest.Concise(d))
+			for _, d := range findings(t, rules.Load(t, files, rules.All()), test.rule) {
+				t.Errorf("left after the fix: %s", rules.Concise(d))
 			}
 		})
 	}
@@ -99,7 +98,7 @@ func TestNoFix(t *testing.T) {
 		{"violation/no-principle", "(nothing grants it) | P2 Order", "(nothing grants it) | The Order"},
 		{"violation/empty", "| Order assumed (nothing grants it) |", "| |"},
 	} {
-		found := findings(t, checktest.Load(t, sample(t, test.before, test.after), rules.All()), test.rule)
+		found := findings(t, rules.Load(t, sample(t, test.before, test.after), rules.All()), test.rule)
 		if len(found) != 1 {
 			t.Errorf("%s: got %d findings, want one", test.rule, len(found))
 			continue
@@ -116,7 +115,7 @@ func TestLastLine(t *testing.T) {
 	files := sample(t, "\n## 4. Relationship", "\n## 4. Relationship")
 	before, _, _ := bytes.Cut(files[samplePath], []byte("\n## 3. What"))
 	files[samplePath] = append(bytes.TrimSpace(before), "\n"+strings.TrimSpace(rowThree)...)
-	found := findings(t, checktest.Load(t, files, rules.All()), "trace/duplicate-row")
+	found := findings(t, rules.Load(t, files, rules.All()), "trace/duplicate-row")
 	if len(found) != 1 || found[0].Fix == nil || !found[0].Fix.Safe {
 		t.Fatalf("got %d findings, want one with a safe fix", len(found))
 	}

@@ -1,7 +1,4 @@
-// Package silence holds the check to saying nothing new of a corpus that is
-// written otherwise and says the same, and to the same findings however it runs.
-// It is a measure of the whole, and has tests only.
-package silence
+package mutation_test
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package silence
+package mutation_test
 
 import (
 	"regexp"

@@ -1,4 +1,4 @@
-// Package checktest runs the cases and pages of rules. A case is a txtar file:
+// This file runs the cases and pages of rules. A case is a txtar file:
 //
 //	What this case shows, in a sentence or two.
 //
@@ -26,7 +26,8 @@
 // The wanted findings are all errors and warnings of every rule, and the infos
 // of the case's own rule: a fault gives one finding and no cascade.
 // Findings of one group are listed one by one, though a user sees them as one.
-package checktest
+
+package rules
 
 import (
 	"bytes"
@@ -52,10 +53,7 @@ import (
 	"atelier/internal/diag"
 )
 
-var update = flag.Bool("update", false, "rewrite the wanted findings and fixed files of rule cases")
-
-// Updating reports whether tests were asked to write what they hold.
-func Updating() bool { return *update }
+var Update = flag.Bool("update", false, "rewrite the wanted findings and fixed files of rule cases")
 
 // Load builds a corpus from files, with the configuration among them.
 func Load(t testing.TB, files map[string][]byte, rules []*check.Rule) *corpus.Corpus {
@@ -122,8 +120,8 @@ func Concise(d *diag.Diagnostic) string {
 	return fmt.Sprintf("%s:%d:%d: %s[%s] %s", d.File.Path, at.Line, at.Column, d.Severity, d.Rule, d.Message)
 }
 
-// Run runs every case below dir/<rule-name>/, and the pages of the rules.
-func Run(t *testing.T, dir string, rules []*check.Rule) {
+// RunCases runs every case below dir/<rule-name>/, and the pages of the rules.
+func RunCases(t *testing.T, dir string, rules []*check.Rule) {
 	base, err := txtar.ParseFile(filepath.Join(dir, "base.txtar"))
 	if err != nil {
 		t.Fatal(err)
@@ -238,7 +236,7 @@ func runCase(t *testing.T, name string, base *txtar.Archive, rule *check.Rule, r
 		}
 	}
 	gotFixed := fix(t, tree, findings, rule, rules)
-	if *update {
+	if *Update {
 		rewrite(t, name, archive, got.String(), gotRevealed, gotFixed)
 		return fired
 	}
@@ -362,7 +360,7 @@ func runPage(t *testing.T, rule *check.Rule, rules []*check.Rule) {
 		section string
 		fires   bool
 	}{{"Example", true}, {"Use instead", false}} {
-		examples := Blocks(rule.Page, part.section)
+		examples := pageBlocks(rule.Page, part.section)
 		if len(examples) == 0 {
 			t.Errorf("the page's section %q has no markdown or txtar block", part.section)
 		}
@@ -381,9 +379,9 @@ func runPage(t *testing.T, rule *check.Rule, rules []*check.Rule) {
 // withheld is why a rule may have no finding.
 const withheld = "If there is an error at the same place, it may withhold the finding: correct the error, or move the rule to an earlier tier in catalogue.go"
 
-// Blocks are the example corpora of a page's section: a markdown block stands
+// pageBlocks are the example corpora of a page's section: a markdown block stands
 // for domains/sample/first-principles.md, a txtar block is a whole corpus.
-func Blocks(page, section string) []map[string][]byte {
+func pageBlocks(page, section string) []map[string][]byte {
 	_, rest, ok := strings.Cut(page, "\n## "+section+"\n")
 	if !ok {
 		return nil

@@ -1,7 +1,6 @@
-// Package mutation injects faults into a sound corpus and holds the check to
-// exactly one finding for each: the right rule, at the right line, and nothing
-// else at error or warning level. It is a measure of the rules and
-// is used by tests only.
+// Package mutation has only tests. The mutation suite injects mistakes into a correct
+// corpus, and expects exactly one finding for each, from the right rule and on the right
+// line. The silence suite makes harmless edits, and expects the findings not to change.
 package mutation
 
 import (
