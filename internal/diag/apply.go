@@ -8,10 +8,9 @@ import (
 	"atelier/internal/source"
 )
 
-// Apply makes edits in the bytes that a file was made from and returns the new
-// content and the edits that were made. Edits that overlap an earlier one are left
-// for another round, and edits of other files are left out. Bytes outside of the
-// edits do not change; text that is put in takes the line ends of the file.
+// Apply returns the original bytes of a file with the edits applied, and the edits that it
+// applied. It skips edits that overlap an earlier edit or belong to another file.
+// Inserted text gets the file's line endings.
 func Apply(file *source.File, edits []Edit) ([]byte, []Edit) {
 	content := file.Content()
 	edits = slices.Clone(edits)
@@ -23,24 +22,12 @@ func Apply(file *source.File, edits []Edit) ([]byte, []Edit) {
 	at := 0
 	var last *Edit
 	for _, e := range edits {
-		if e.File != file {
+		if e.File != file || last != nil && (e.Span.Start < last.Span.End || e.Span == last.Span) {
 			continue
 		}
-		if last != nil {
-			if *last == e {
-				continue // two findings that ask for the same edit
-			}
-			if e.Span.Start < last.Span.End || e.Span == last.Span {
-				continue
-			}
-		}
 		start, end := file.Original(e.Span.Start), file.Original(e.Span.End)
-		text := e.Text
-		if file.LineEnd != "\n" {
-			text = strings.ReplaceAll(text, "\n", file.LineEnd)
-		}
 		out = append(out, content[at:start]...)
-		out = append(out, text...)
+		out = append(out, strings.ReplaceAll(e.Text, "\n", file.LineEnd)...)
 		at = end
 		made = append(made, e)
 		last = &e

@@ -1,5 +1,5 @@
-// Package diag holds what the tool has to say about a corpus: diagnostics with
-// a place, the other end of what they are about, and the edits that mend them.
+// Package diag defines diagnostics: what is wrong with a corpus, where it is, and the
+// edits that fix it.
 package diag
 
 import (
@@ -13,7 +13,7 @@ import (
 // Severity orders findings; the zero value is Off.
 type Severity uint8
 
-// The severities, in rising order.
+// The severities, from lowest to highest.
 const (
 	Off Severity = iota
 	Info
@@ -31,7 +31,7 @@ func (s Severity) String() string {
 	return fmt.Sprintf("severity(%d)", uint8(s))
 }
 
-// ParseSeverity reads a name that [Severity.String] gives.
+// ParseSeverity is the inverse of [Severity.String].
 func ParseSeverity(name string) (Severity, bool) {
 	i := slices.Index(severityNames[:], name)
 	return Severity(max(i, 0)), i >= 0
@@ -42,7 +42,7 @@ type Diagnostic struct {
 	// Rule is the name of the rule that found it, such as "link/dangling".
 	Rule     string
 	Severity Severity
-	// Message says what is wrong and names both ends of it, in one line.
+	// Message says what is wrong, in one line.
 	Message string
 	// Hint says what to do, in one line; it may be empty.
 	Hint string
@@ -81,8 +81,7 @@ type Related struct {
 // A Fix is a set of edits that removes a diagnostic.
 type Fix struct {
 	Title string
-	// Safe fixes are certain; only they are applied without being asked for
-	// one by one.
+	// Safe means that the fix is certainly right. --fix applies only safe fixes.
 	Safe  bool
 	Edits []Edit
 }
@@ -92,6 +91,47 @@ type Edit struct {
 	File *source.File
 	Span source.Span
 	Text string
+}
+
+// At starts a finding. The methods below complete it, and return it so that calls can be chained.
+func At(file *source.File, span source.Span, target string) *Diagnostic {
+	return &Diagnostic{File: file, Span: span, Target: target}
+}
+
+// Say sets the message.
+func (d *Diagnostic) Say(format string, args ...any) *Diagnostic {
+	d.Message = fmt.Sprintf(format, args...)
+	return d
+}
+
+// Help sets the hint.
+func (d *Diagnostic) Help(format string, args ...any) *Diagnostic {
+	d.Hint = fmt.Sprintf(format, args...)
+	return d
+}
+
+// See adds a related place.
+func (d *Diagnostic) See(file *source.File, span source.Span, message string) *Diagnostic {
+	d.Related = append(d.Related, Related{File: file, Span: span, Message: message})
+	return d
+}
+
+// About adds to Paths.
+func (d *Diagnostic) About(paths ...string) *Diagnostic {
+	d.Paths = append(d.Paths, paths...)
+	return d
+}
+
+// Suggest sets a possible fix that replaces a span in the finding's file.
+func (d *Diagnostic) Suggest(title string, span source.Span, text string) *Diagnostic {
+	d.Fix = &Fix{Title: title, Edits: []Edit{{d.File, span, text}}}
+	return d
+}
+
+// Correct is like Suggest, for a safe fix.
+func (d *Diagnostic) Correct(title string, span source.Span, text string) *Diagnostic {
+	d.Suggest(title, span, text).Fix.Safe = true
+	return d
 }
 
 // Position is the line and column at which the finding starts.

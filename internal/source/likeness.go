@@ -33,11 +33,7 @@ func NewBag(text string) Bag {
 
 // Bags are the words of each thing in a list.
 func Bags[T any](things []T, text func(T) string) []Bag {
-	out := make([]Bag, len(things))
-	for i, thing := range things {
-		out[i] = NewBag(text(thing))
-	}
-	return out
+	return Map(things, func(thing T) Bag { return NewBag(text(thing)) })
 }
 
 // Likeness is the share of words that two texts have in common, from 0 to 1.

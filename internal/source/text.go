@@ -15,3 +15,33 @@ func Count(n int, noun string) string {
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
 }
+
+// List joins items with commas and a conjunction: "a or b", "a, b, and c".
+func List(items []string, conjunction string) string {
+	last := len(items) - 1
+	if last < 2 {
+		return strings.Join(items, " "+conjunction+" ")
+	}
+	return strings.Join(items[:last], ", ") + ", " + conjunction + " " + items[last]
+}
+
+// Map returns the result of a function for each item. The result is never nil, so it is
+// always a list in JSON.
+func Map[T, R any](items []T, f func(T) R) []R {
+	out := make([]R, len(items))
+	for i, item := range items {
+		out[i] = f(item)
+	}
+	return out
+}
+
+// Filter returns a new slice with the items for which keep returns true.
+func Filter[T any](items []T, keep func(T) bool) []T {
+	var out []T
+	for _, item := range items {
+		if keep(item) {
+			out = append(out, item)
+		}
+	}
+	return out
+}

@@ -2,6 +2,7 @@ package source
 
 import (
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -28,3 +29,17 @@ func Wrap(text string, column int, indent string) string {
 	}
 	return b.String()
 }
+
+// Color says whether output for a terminal is in color.
+type Color bool
+
+// Paint wraps a text in an SGR code, such as "1" for bold, if color is on.
+func (c Color) Paint(code, text string) string {
+	if !c || code == "" || text == "" {
+		return text
+	}
+	return "\x1b[" + code + "m" + text + "\x1b[0m"
+}
+
+// Harmful reports whether a character could move a terminal's cursor or reorder text.
+func Harmful(r rune) bool { return unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) }
