@@ -3,13 +3,13 @@ package git
 import (
 	"context"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 )
 
-// ErrShallow is returned for a clone that does not hold the whole history, in
-// which the last change of a file is not known.
+// ErrShallow means that the clone lacks the history that shows when a file last changed.
 var ErrShallow = errors.New("the clone is shallow")
 
 // A Change is the commit that changed a file last.
@@ -23,35 +23,39 @@ type Change struct {
 // ending in "/".
 func (r *Repository) Prefix() string { return r.prefix }
 
-// LastChanges are the last changes of the files of the folder, by path in it. It
-// walks the history once. Merges are not looked at: what they bring was changed
-// by a commit of its own.
+// LastChanges returns the last change of each file in the folder, by relative path.
+// It skips merges, because each merged change has its own commit.
 func (r *Repository) LastChanges(ctx context.Context) (map[string]Change, error) {
-	if r.shallow(ctx) {
-		return nil, ErrShallow
-	}
-	out, err := r.run(ctx, "-c", "log.showSignature=false", "log", "--format=%x01%H %ct", "--name-only", "-z", "--no-renames", "--relative", "--", ".")
-	if err != nil {
-		return nil, err
-	}
-	return readLog(string(out)), nil
+	out, err := r.log(ctx, "--format=%x01%H %ct", "--name-only", "-z", "--no-renames", "--relative")
+	return readLog(out), err
 }
 
-// readLog reads the output of git log: commits, the newest first, each a \x01, its
-// name and time, and the names of its files, with NULs and line ends between.
+// log returns the complete history of the folder.
+func (r *Repository) log(ctx context.Context, args ...string) (string, error) {
+	if r.shallow(ctx) {
+		return "", ErrShallow
+	}
+	out, err := r.run(ctx, slices.Concat([]string{"log"}, args, []string{"--", "."})...)
+	return string(out), err
+}
+
+// readChange reads the format "%H %ct".
+func readChange(line string) (Change, bool) {
+	commit, seconds, _ := strings.Cut(strings.TrimSpace(line), " ")
+	at, err := strconv.ParseInt(seconds, 10, 64)
+	return Change{commit, time.Unix(at, 0).UTC()}, err == nil
+}
+
+// readLog reads commits, newest first. Each commit has a \x01, its hash and time, and
+// its file names, separated by NULs.
 func readLog(log string) map[string]Change {
 	changes := map[string]Change{}
 	for entry := range strings.SplitSeq(log, "\x01") {
 		head, names, _ := strings.Cut(entry, "\x00")
-		commit, seconds, ok := strings.Cut(strings.TrimSpace(head), " ")
-		at, err := strconv.ParseInt(seconds, 10, 64)
-		if !ok || err != nil {
-			continue
-		}
-		change := Change{commit, time.Unix(at, 0).UTC()}
-		for name := range strings.SplitSeq(names, "\x00") {
+		change, ok := readChange(head)
+		for _, name := range splitNames(names) {
 			name = strings.TrimPrefix(name, "\n")
-			if _, seen := changes[name]; !seen && name != "" {
+			if _, seen := changes[name]; ok && !seen && name != "" {
 				changes[name] = change
 			}
 		}
@@ -59,36 +63,24 @@ func readLog(log string) map[string]Change {
 	return changes
 }
 
-// Weeks are the last commits of the newest weeks in which a file of the folder was
-// changed, the newest first, and the last commit before them. A week ends on Sunday,
-// in UTC.
+// Weeks returns the last commit of each recent week in which the folder changed, newest
+// first, followed by the last commit before those weeks. A week ends on Sunday, UTC.
 func (r *Repository) Weeks(ctx context.Context, most int) ([]Change, error) {
-	if r.shallow(ctx) {
-		return nil, ErrShallow
-	}
-	out, err := r.run(ctx, "-c", "log.showSignature=false", "log", "--first-parent", "--format=%H %ct", "--", ".")
-	if err != nil {
-		return nil, err
-	}
+	out, err := r.log(ctx, "--first-parent", "--format=%H %ct")
 	var weeks []Change
-	for line := range strings.Lines(string(out)) {
-		commit, seconds, _ := strings.Cut(strings.TrimSpace(line), " ")
-		at, err := strconv.ParseInt(seconds, 10, 64)
-		if err != nil {
-			continue
-		}
-		change := Change{commit, time.Unix(at, 0).UTC()}
-		if n := len(weeks); n == 0 || weekOf(weeks[n-1].Time) != weekOf(change.Time) {
+	for line := range strings.Lines(out) {
+		change, ok := readChange(line)
+		if n := len(weeks); ok && (n == 0 || weekOf(weeks[n-1].Time) != weekOf(change.Time)) {
 			weeks = append(weeks, change)
 		}
 		if len(weeks) > most {
 			break
 		}
 	}
-	return weeks, nil
+	return weeks, err
 }
 
-// weekOf numbers the weeks since one that began on a Monday.
+// weekOf returns the number of weeks since the first Monday of 1970.
 func weekOf(t time.Time) int64 {
 	const monday = 4 * 24 * 60 * 60 // 5 January 1970
 	return (t.Unix() - monday) / (7 * 24 * 60 * 60)

@@ -1,6 +1,5 @@
-// Package git is what atelier asks of git, by running it: it is 200 times faster
-// at walking history than the libraries, and it is there wherever a revision can
-// be named at all.
+// Package git runs the git program, which walks history 200 times faster than the Go
+// libraries. Anyone who names a revision has git installed.
 package git
 
 import (
@@ -8,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,13 +15,13 @@ import (
 	"strings"
 )
 
-// ErrNoGit is returned where the git program is missing.
+// ErrNoGit means that the git program is missing.
 var ErrNoGit = errors.New("git is not installed")
 
-// ErrNoRepository is returned for a folder that is in no git repository.
+// ErrNoRepository means that a folder isn't in a git repository.
 var ErrNoRepository = errors.New("not in a git repository")
 
-// A Repository is the git repository that a folder lies in.
+// A Repository is the git repository that contains a folder.
 type Repository struct {
 	dir string
 	// prefix is the folder's path in the repository, "" or ending in "/".
@@ -30,9 +30,8 @@ type Repository struct {
 	env []string
 }
 
-// Open finds the repository of a folder: the one that the folder lies in, or, if
-// it lies in none, the one that GIT_DIR and GIT_WORK_TREE name. git sets these for
-// its hooks, where they speak of another folder than the one that is asked for.
+// Open finds the repository that contains a folder. GIT_DIR and GIT_WORK_TREE are only a
+// fallback, because in a git hook they can refer to a different repository.
 func Open(ctx context.Context, dir string) (*Repository, error) {
 	r := &Repository{dir: dir, env: withoutRepository(os.Environ())}
 	prefix, err := r.showPrefix(ctx)
@@ -56,7 +55,7 @@ func (r *Repository) showPrefix(ctx context.Context) (string, error) {
 		return "", ErrNoGit
 	case err != nil && strings.Contains(err.Error(), "not a git repository"):
 		return "", fmt.Errorf("%s is %w", r.dir, ErrNoRepository)
-	case err != nil: // such as a repository of another owner, which git refuses to read
+	case err != nil: // for example, the repository belongs to another user
 		return "", fmt.Errorf("git cannot read the repository of %s: %w", r.dir, err)
 	}
 	return strings.TrimRight(string(out), "\n"), nil
@@ -68,8 +67,8 @@ var repositoryVariables = []string{
 	"GIT_OBJECT_DIRECTORY", "GIT_ALTERNATE_OBJECT_DIRECTORIES", "GIT_SHALLOW_FILE", "GIT_GRAFT_FILE",
 }
 
-// withoutRepository is an environment in which git looks for the repository from
-// its folder upward, and complains in English, which is read here.
+// withoutRepository returns an environment in which git searches upward for the
+// repository. It also selects English, because this package reads git's error messages.
 func withoutRepository(env []string) []string {
 	env = slices.DeleteFunc(slices.Clone(env), func(entry string) bool {
 		name, _, _ := strings.Cut(entry, "=")
@@ -78,8 +77,7 @@ func withoutRepository(env []string) []string {
 	return append(env, "LC_ALL=C")
 }
 
-// namedRepository is the repository that the environment names, as variables that
-// mean the same in every folder.
+// namedRepository returns GIT_DIR and GIT_WORK_TREE as absolute paths.
 func namedRepository(ctx context.Context) ([]string, bool) {
 	here := &Repository{env: os.Environ()}
 	out, err := here.run(ctx, "rev-parse", "--absolute-git-dir", "--show-toplevel")
@@ -93,20 +91,19 @@ func namedRepository(ctx context.Context) ([]string, bool) {
 // safe keeps git from running programs that the configuration of a repository names.
 // A commit can contain a folder that looks like a bare repository with such a
 // configuration.
-var safe = []string{"-c", "core.fsmonitor=false", "-c", "safe.bareRepository=explicit"}
+var safe = []string{"-c", "core.fsmonitor=false", "-c", "safe.bareRepository=explicit", "-c", "log.showSignature=false"}
 
-// command is a git command in the folder.
-func (r *Repository) command(ctx context.Context, args ...string) *exec.Cmd {
-	command := exec.CommandContext(ctx, "git", slices.Concat(safe, args)...)
-	command.Dir, command.Env = r.dir, r.env
-	return command
+// run returns the output of a git command. An error includes git's message.
+func (r *Repository) run(ctx context.Context, args ...string) ([]byte, error) {
+	return r.pipe(ctx, nil, args...)
 }
 
-// run gives the output of a git command; its complaint is part of the error.
-func (r *Repository) run(ctx context.Context, args ...string) ([]byte, error) {
-	command := r.command(ctx, args...)
+// pipe is like run, with input for the command.
+func (r *Repository) pipe(ctx context.Context, input io.Reader, args ...string) ([]byte, error) {
+	command := exec.CommandContext(ctx, "git", slices.Concat(safe, args)...)
+	command.Dir, command.Env = r.dir, r.env
 	var stdout, stderr bytes.Buffer
-	command.Stdout, command.Stderr = &stdout, &stderr
+	command.Stdin, command.Stdout, command.Stderr = input, &stdout, &stderr
 	if err := command.Run(); err != nil {
 		if complaint := strings.TrimSpace(stderr.String()); complaint != "" {
 			return nil, fmt.Errorf("git %s: %s: %w", args[0], complaint, err)
@@ -116,18 +113,18 @@ func (r *Repository) run(ctx context.Context, args ...string) ([]byte, error) {
 	return stdout.Bytes(), nil
 }
 
-// Files are the paths of the files of the folder that git tracks, or would: all that it
-// does not ignore. One that was deleted may be among them.
+// Files returns the files in the folder that git doesn't ignore. It may include deleted files.
 func (r *Repository) Files(ctx context.Context) ([]string, error) {
 	out, err := r.run(ctx, "ls-files", "--cached", "--others", "--exclude-standard", "-z")
-	if err != nil {
-		return nil, err
-	}
-	return strings.FieldsFunc(string(out), func(c rune) bool { return c == 0 }), nil
+	return splitNames(string(out)), err
 }
 
-// Commit is the full name of the commit that a revision names. Where there is
-// none the error says whether the clone is shallow, so that it may be elsewhere.
+// splitNames splits the output of a command with the flag -z.
+func splitNames(out string) []string {
+	return strings.FieldsFunc(out, func(c rune) bool { return c == 0 })
+}
+
+// Commit returns the full hash of a revision.
 func (r *Repository) Commit(ctx context.Context, rev string) (string, error) {
 	// --end-of-options keeps git from taking a revision for an option.
 	out, err := r.run(ctx, "rev-parse", "--verify", "--quiet", "--end-of-options", rev+"^{commit}")
@@ -135,7 +132,7 @@ func (r *Repository) Commit(ctx context.Context, rev string) (string, error) {
 	case err == nil:
 		return strings.TrimSpace(string(out)), nil
 	case r.shallow(ctx):
-		return "", fmt.Errorf("there is no revision %q; this clone is shallow, so it may only be missing here: fetch it with its history", rev)
+		return "", fmt.Errorf("there is no revision %q; this clone is shallow, so fetch the revision and its history first", rev)
 	}
 	if _, err := r.run(ctx, "rev-parse", "--verify", "--quiet", "HEAD"); err != nil {
 		return "", fmt.Errorf("there is no revision %q: the repository has no commit yet", rev)
@@ -149,8 +146,7 @@ func (r *Repository) shallow(ctx context.Context) bool {
 	return strings.TrimSpace(string(out)) == "true"
 }
 
-// MergeBase is the commit at which the current one and rev parted. A shallow
-// clone may not hold it, which is an error that says so.
+// MergeBase returns the last common commit of HEAD and rev.
 func (r *Repository) MergeBase(ctx context.Context, rev string) (string, error) {
 	commit, err := r.Commit(ctx, rev)
 	if err != nil {
@@ -161,7 +157,7 @@ func (r *Repository) MergeBase(ctx context.Context, rev string) (string, error) 
 	case err == nil:
 		return strings.TrimSpace(string(out)), nil
 	case r.shallow(ctx):
-		return "", fmt.Errorf("this clone is shallow and does not hold the commit at which HEAD and %s parted: fetch more history (git fetch --unshallow)", rev)
+		return "", fmt.Errorf("this clone is shallow and doesn't contain the merge base of HEAD and %s; run git fetch --unshallow", rev)
 	}
 	return "", fmt.Errorf("HEAD and %s have no common commit", rev)
 }
@@ -172,5 +168,5 @@ func (r *Repository) Message(ctx context.Context, rev string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.run(ctx, "-c", "log.showSignature=false", "-c", "i18n.logOutputEncoding=UTF-8", "log", "-1", "--format=%B", commit, "--")
+	return r.run(ctx, "log", "-1", "--encoding=UTF-8", "--format=%B", commit, "--")
 }

@@ -4,67 +4,54 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os/exec"
 	"strings"
 	"time"
 )
 
-// patience bounds the time for the patterns of .gitignore, which somebody else may
-// have written.
+// patience limits the time that git spends on .gitignore patterns, which may be hostile.
 const patience = 20 * time.Second
 
-// Ignored are the files and folders below the folder that git ignores, relative to it.
-// Tracked files are not among them. If the folder itself is ignored, its files are
-// meant to be something else than a part of the repository, and there are none.
+// Ignored returns the untracked files and folders that git ignores, relative to the folder.
+// If the folder itself is ignored, it isn't part of the repository, so the result is empty.
 func (r *Repository) Ignored(ctx context.Context) (map[string]bool, error) {
-	limited, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	out := map[string]bool{}
 	if r.prefix != "" {
-		var exit *exec.ExitError
-		_, err := r.run(limited, "check-ignore", "-q", ".")
-		if err == nil {
-			return out, nil
-		}
-		if !errors.As(err, &exit) || exit.ExitCode() != 1 { // 1 says that it is not ignored
-			return nil, r.unanswered(ctx, limited, err)
+		if itself, err := r.WouldIgnore(ctx, []string{"."}); err != nil || len(itself) > 0 {
+			return map[string]bool{}, err
 		}
 	}
-	list, err := r.run(limited, "ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "-z")
-	if err != nil {
-		return nil, r.unanswered(ctx, limited, err)
+	names, err := r.listIgnored(ctx, nil, "ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "-z")
+	out := map[string]bool{}
+	for _, name := range names {
+		out[strings.TrimSuffix(name, "/")] = true
 	}
-	for name := range strings.SplitSeq(string(list), "\x00") {
-		if name != "" {
-			out[strings.TrimSuffix(name, "/")] = true
-		}
-	}
-	return out, nil
+	return out, err
 }
 
 // WouldIgnore reports which of the given paths git ignores, whether or not they exist.
 func (r *Repository) WouldIgnore(ctx context.Context, paths []string) (map[string]bool, error) {
-	limited, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	command := r.command(limited, "check-ignore", "-z", "--stdin")
-	command.Stdin = strings.NewReader(strings.Join(paths, "\x00"))
-	list, err := command.Output()
-	var exit *exec.ExitError
-	if err != nil && !(errors.As(err, &exit) && exit.ExitCode() == 1) { // 1 says that none is ignored
-		return nil, r.unanswered(ctx, limited, err)
+	names, err := r.listIgnored(ctx, strings.NewReader(strings.Join(paths, "\x00")), "check-ignore", "-z", "--stdin")
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
+		err = nil // no path is ignored
 	}
 	out := map[string]bool{}
-	for name := range strings.SplitSeq(string(list), "\x00") {
-		if name != "" {
-			out[name] = true
-		}
+	for _, name := range names {
+		out[name] = true
 	}
-	return out, nil
+	return out, err
 }
 
-func (r *Repository) unanswered(ctx, limited context.Context, err error) error {
-	if ctx.Err() == nil && limited.Err() != nil {
-		return fmt.Errorf("git takes more than %v to list the files that it ignores in %s: simplify the patterns in .gitignore", patience, r.dir)
+// listIgnored runs a command that reads .gitignore, with a time limit.
+func (r *Repository) listIgnored(ctx context.Context, input io.Reader, args ...string) ([]string, error) {
+	limited, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	out, err := r.pipe(limited, input, args...)
+	switch {
+	case err == nil:
+		return splitNames(string(out)), nil
+	case ctx.Err() == nil && limited.Err() != nil:
+		return nil, fmt.Errorf("git took more than %v to list the ignored files in %s; simplify the patterns in .gitignore", patience, r.dir)
 	}
-	return fmt.Errorf("cannot list the files that git ignores in %s: %w", r.dir, err)
+	return nil, fmt.Errorf("cannot list the files that git ignores in %s: %w", r.dir, err)
 }

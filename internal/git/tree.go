@@ -1,11 +1,9 @@
 package git
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"fmt"
-	"io"
 	"io/fs"
 	"path"
 	"path/filepath"
@@ -21,31 +19,26 @@ const (
 	modeSubmodule = "160000"
 )
 
-// Tree is the folder as it was at a commit, as a file system. It holds the
-// content of Markdown files and of those that also names; others are there, and
-// empty, since the check asks only whether they exist. Symbolic links lead to
-// what they led to, and a submodule that is checked out is read at its commit of
-// then.
+// Tree returns the folder at a commit, including symbolic links and checked-out submodules.
+// Only Markdown files and the files in also have content. Other files are empty, because
+// the check only needs to know that they exist.
 func (r *Repository) Tree(ctx context.Context, commit string, also ...string) (fs.FS, error) {
-	tree := fstest.MapFS{} // an in-memory file system, nothing of testing else
-	if err := r.addTree(ctx, tree, "", commit, also); err != nil {
-		return nil, err
-	}
-	return tree, nil
+	tree := fstest.MapFS{} // the standard library's only in-memory file system
+	return tree, r.addTree(ctx, tree, "", commit, also)
 }
 
 // Largest is the size in bytes of the largest file whose content is read from a commit.
-// atelier parses no larger one, and git packs gigabytes of one letter in a few kilobytes.
+// atelier doesn't parse larger files, and a few kilobytes in git can unpack to gigabytes.
 const Largest = 4 << 20
 
-// addTree adds the files of a commit to a tree, below a folder of it.
+// addTree adds the files of a commit to a folder of a tree.
 func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, commit string, also []string) error {
 	list, err := r.run(ctx, "ls-tree", "-r", "-l", "-z", "--full-tree", commit, "--", "./"+r.prefix)
 	if err != nil {
 		return err
 	}
 	var names, blobs []string
-	var large []byte // shared by the files above the limit, of which only the size counts
+	var large []byte // shared by all oversized files, because only their size matters
 	for entry := range strings.SplitSeq(string(list), "\x00") {
 		meta, inRepository, ok := strings.Cut(entry, "\t")
 		fields := strings.Fields(meta)
@@ -88,67 +81,35 @@ func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, com
 	return nil
 }
 
-// addSubmodule adds the files of a submodule. One that is not checked out has no
-// files today either.
+// addSubmodule adds the files of a submodule, if it is checked out.
 func (r *Repository) addSubmodule(ctx context.Context, tree fstest.MapFS, local, name, commit string, also []string) error {
 	sub, err := Open(ctx, filepath.Join(r.dir, filepath.FromSlash(local)))
 	if err != nil || sub.prefix != "" { // the folder is gone, or empty and so a part of r itself
 		return nil
 	}
 	if _, err := sub.Commit(ctx, commit); err != nil {
-		return fmt.Errorf("the submodule %s does not hold its commit of then: %w", local, err)
+		return fmt.Errorf("the submodule %s doesn't contain the commit that this revision needs: %w", local, err)
 	}
 	return sub.addTree(ctx, tree, name, commit, also)
 }
 
-// blobs are the contents of objects, in one run of git.
+// blobs reads the contents of objects in one run of git.
 func (r *Repository) blobs(ctx context.Context, ids []string) ([][]byte, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	command := r.command(ctx, "cat-file", "--batch")
-	command.Stdin = strings.NewReader(strings.Join(ids, "\n") + "\n")
-	var stderr bytes.Buffer
-	command.Stderr = &stderr
-	output, err := command.StdoutPipe()
+	batch, err := r.pipe(ctx, strings.NewReader(strings.Join(ids, "\n")+"\n"), "cat-file", "--batch=%(objectsize)")
 	if err != nil {
 		return nil, err
 	}
-	if err := command.Start(); err != nil {
-		return nil, err
-	}
-	contents, err := readBatch(bufio.NewReader(output), len(ids))
-	if err != nil {
-		_ = command.Process.Kill()
-		_ = command.Wait()
-		return nil, fmt.Errorf("git cat-file: %w %s", err, strings.TrimSpace(stderr.String()))
-	}
-	if err := command.Wait(); err != nil {
-		return nil, fmt.Errorf("git cat-file: %w %s", err, strings.TrimSpace(stderr.String()))
-	}
-	return contents, nil
-}
-
-func readBatch(in *bufio.Reader, n int) ([][]byte, error) {
-	out := make([][]byte, 0, n)
-	for range n {
-		header, err := in.ReadString('\n')
-		if err != nil {
-			return nil, err
+	var out [][]byte
+	for range ids {
+		header, rest, _ := bytes.Cut(batch, []byte("\n"))
+		size, err := strconv.Atoi(string(header))
+		if err != nil || size < 0 || size >= len(rest) {
+			return nil, fmt.Errorf("git cat-file: unexpected output %q", header)
 		}
-		fields := strings.Fields(header)
-		if len(fields) != 3 {
-			return nil, fmt.Errorf("object %s", strings.TrimSpace(header))
-		}
-		size, err := strconv.Atoi(fields[2])
-		if err != nil || size < 0 {
-			return nil, fmt.Errorf("a size of %q", fields[2])
-		}
-		content := make([]byte, size+1)
-		if _, err := io.ReadFull(in, content); err != nil {
-			return nil, err
-		}
-		out = append(out, content[:size])
+		out, batch = append(out, rest[:size:size]), rest[size+1:]
 	}
 	return out, nil
 }
