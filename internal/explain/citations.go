@@ -2,15 +2,13 @@ package explain
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
 
-// roles are the parts in which citations are listed, in the order in which a
-// reader wants them.
+// roles are the headings under which citations are listed, in order.
 var roles = []struct {
 	role    corpus.Role
 	heading string
@@ -24,20 +22,18 @@ var roles = []struct {
 	{corpus.InProse, "Cited in prose"},
 }
 
-// applied are the headings for the citations of a principle, which a header
-// applies.
-var applied = map[corpus.Role]string{corpus.InHeader: "Applied by"}
-
-// citations lists references by role, each with its place and the sentence, or
-// the row, that it stands in. What skip chooses is said elsewhere on the page;
-// headings overrides the headings of roles.
-func (e *explainer) citations(refs []*corpus.Reference, headings map[corpus.Role]string, skip func(*corpus.Reference) bool) {
+// citations lists references by role, each with its place and its sentence or row. It
+// skips the references that the page already shows.
+func (e *explainer) citations(refs []*corpus.Reference) {
 	for _, group := range roles {
 		var quotes []entry
 		places := map[entry]int{} // path and quote -> index of the entry with all its lines
 		for _, ref := range refs {
-			if ref.Role != group.role || skip != nil && skip(ref) || e.listing(ref) {
+			if ref.Role != group.role || e.shows(ref) {
 				continue
+			}
+			if ref.Role == corpus.InHeader && ref.Kind == corpus.ToPrinciple {
+				group.heading = "Applied by"
 			}
 			text, line := quote(e.c, ref), fmt.Sprint(ref.From.File.Line(ref.Span.Start))
 			key := entry{ref.From.Path, text}
@@ -48,26 +44,17 @@ func (e *explainer) citations(refs []*corpus.Reference, headings map[corpus.Role
 				quotes[i].place += ", " + line
 			}
 		}
-		heading := group.heading
-		if own := headings[group.role]; own != "" {
-			heading = own
-		}
-		e.list(heading, quotes)
+		e.list(group.heading, quotes)
 	}
 }
 
-// listing reports whether a reference is the path of a document's own row in the
-// manifest.
-func (e *explainer) listing(ref *corpus.Reference) bool {
-	m := e.c.Manifest
-	if m == nil || ref.From != m.Document || ref.Mention == nil {
-		return false
-	}
-	b := ref.Mention.Block
-	return b.Table != nil && b.Column == 0 && slices.Contains(m.Tables, b.Table)
+// shows reports whether the page already has a reference or its table row.
+func (e *explainer) shows(ref *corpus.Reference) bool {
+	m := ref.Mention
+	return m != nil && (e.mentions[m] || m.Block != nil && e.rows[m.Block.TableRow()])
 }
 
-// quote is the sentence that a reference stands in, the row in a table.
+// quote returns the sentence or table row that contains a reference.
 func quote(c *corpus.Corpus, ref *corpus.Reference) string {
 	if ref.Mention == nil {
 		return linkQuote(ref)
@@ -78,7 +65,7 @@ func quote(c *corpus.Corpus, ref *corpus.Reference) string {
 	return quoted(c.Sentence(ref.Mention))
 }
 
-// rowText is the row of a cell, cells parted by bars.
+// rowText returns the row that contains a cell, with bars between the cells.
 func rowText(cell *parse.Block) string {
 	cells := cell.Table.Header
 	if row := cell.TableRow(); row != nil {
@@ -93,7 +80,7 @@ func rowText(cell *parse.Block) string {
 	return strings.Join(out, " | ")
 }
 
-// linkQuote is the text of a Markdown link, "" where it is not known.
+// linkQuote returns the text of a Markdown link, or "" if the text is unknown.
 func linkQuote(ref *corpus.Reference) string {
 	if ref.Link == nil || ref.Link.Block == nil {
 		return ""

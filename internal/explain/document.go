@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -11,14 +12,9 @@ import (
 	"atelier/internal/source"
 )
 
-// writeDomain writes the principles of a domain, its documents, what it leans on
-// and what leans on it.
+// writeDomain writes a domain's principles and documents, and its links to and from other domains.
 func (e *explainer) writeDomain(d *corpus.Domain) {
-	e.title(d.Name, d.First.Title, d.First.File, d.First.TitleSpan)
-	if s := standing(e.c, d.First); s != "" {
-		e.line(s)
-	}
-	e.opening(d.First)
+	e.introduce(d.Name, d.First)
 	var principles, documents, patterns []entry
 	for _, p := range d.Principles {
 		text := fmt.Sprintf("%s %s", p.ID(), p.Title)
@@ -45,15 +41,10 @@ func (e *explainer) writeDomain(d *corpus.Domain) {
 	e.linked(d.First)
 }
 
-// writeDocument writes what a document derives from and applies, what stands in
-// it, and what names it.
+// writeDocument writes a document's header, its contents, and the references to it.
 func (e *explainer) writeDocument(d *corpus.Document) {
-	title := d.Title
-	if title == "" {
-		title = path.Base(d.Path)
-	}
-	e.title(title, "", d.File, d.TitleSpan)
-	e.line(listed(string(d.Kind), standing(e.c, d)))
+	e.title(cmp.Or(d.Title, path.Base(d.Path)), "", d.File, d.TitleSpan)
+	e.line(listed(string(d.Kind), e.status(d)))
 	if d.Header != nil && d.Kind == corpus.KindDerived {
 		e.header(d)
 	} else {
@@ -85,8 +76,8 @@ func (e *explainer) header(d *corpus.Document) {
 			e.text("  ", text)
 		}
 	}
-	apply("Applies primarily", h.Primary)
-	apply("Applies also", h.Also)
+	apply("Primarily applies", h.Primary)
+	apply("Also applies", h.Also)
 	var links []entry
 	for _, l := range h.CrossLinks {
 		links = append(links, entry{l.Mention.Text, l.Purpose})
@@ -98,30 +89,25 @@ func (e *explainer) header(d *corpus.Document) {
 func (e *explainer) relations(d *corpus.Document) {
 	var relations []entry
 	for _, r := range d.Relations {
-		var ids []string
-		for _, m := range r.Principles {
-			ids = append(ids, m.Text)
-		}
-		text := fmt.Sprintf("%s, for %s", r.Document.Text, strings.Join(ids, ", "))
-		if len(ids) == 0 {
-			text = r.Document.Text
+		text := r.Document.Text
+		if len(r.Principles) > 0 {
+			text += ", for " + mentionList(r.Principles)
 		}
 		if r.Reason != "" {
 			text += ": " + r.Reason
 		}
 		relations = append(relations, entry{at(d.File, r.Span), text})
 	}
-	e.list("Leans on", relations)
+	e.list("Relies on", relations)
+}
+
+func mentionList(mentions []*parse.Mention) string {
+	return strings.Join(source.Map(mentions, func(m *parse.Mention) string { return m.Text }), ", ")
 }
 
 // outline lists the sections of a document below its title.
 func (e *explainer) outline(d *corpus.Document) {
-	var sections []*parse.Section
-	for _, s := range d.Sections {
-		if s.Level > 1 && s.Level < 4 && !s.Block.Generated {
-			sections = append(sections, s)
-		}
-	}
+	sections := source.Filter(d.Sections, func(s *parse.Section) bool { return s.Level > 1 && s.Level < 4 && !s.Block.Generated })
 	if len(sections) == 0 {
 		return
 	}
@@ -136,13 +122,9 @@ func (e *explainer) outline(d *corpus.Document) {
 func (e *explainer) violations(d *corpus.Document) {
 	var violations []entry
 	for _, v := range d.StatedViolations() {
-		var ids []string
-		for _, m := range slices.Concat(v.Principles, v.Secondary) {
-			ids = append(ids, m.Text)
-		}
 		text := v.Text
-		if len(ids) > 0 {
-			text = strings.Join(ids, ", ") + ": " + text
+		if ids := mentionList(slices.Concat(v.Principles, v.Secondary)); ids != "" {
+			text = ids + ": " + text
 		}
 		violations = append(violations, entry{at(d.File, v.Row.Span), text})
 	}
@@ -168,8 +150,7 @@ func (e *explainer) defines(d *corpus.Document) {
 	e.list("Defines", defined)
 }
 
-// linked lists what names a document from elsewhere, first the headers that
-// derive from it.
+// linked lists the references to a document from other documents.
 func (e *explainer) linked(d *corpus.Document) {
-	e.citations(e.c.ReferencesTo(d), nil, func(ref *corpus.Reference) bool { return ref.From == d })
+	e.citations(source.Filter(e.c.ReferencesTo(d), func(ref *corpus.Reference) bool { return ref.From != d }))
 }

@@ -1,6 +1,5 @@
-// Package explain says what a name of a corpus means: the definition of a
-// principle, a core, a register id, an anti-pattern, a domain or a document, what
-// it rests on, what breaches it, and everything that names it.
+// Package explain describes a rule or anything in a corpus that has a name: its
+// definition, what it is based on, what breaches it, and where it is cited.
 package explain
 
 import (
@@ -11,10 +10,10 @@ import (
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
-// Rule is the page of the rule of that name, "" if there is none. An old name has a
-// sentence that says so.
+// Rule returns the page of a rule, or "". For an old name, the page starts with a note.
 func Rule(rules []*check.Rule, name string) string {
 	now, message := check.Current(name)
 	if message != "" {
@@ -31,7 +30,7 @@ func Rule(rules []*check.Rule, name string) string {
 	return ""
 }
 
-// Group lists the rules of a group, "" where there is none.
+// Group lists the rules of a group, or returns "" if there is no such group.
 func Group(rules []*check.Rule, name string) string {
 	name, _ = check.Current(name)
 	var p page
@@ -43,11 +42,10 @@ func Group(rules []*check.Rule, name string) string {
 	return p.out.String()
 }
 
-// Name says what a name means in a corpus. An unknown name is an error that
-// offers the nearest one, rules included.
+// Name explains a name in a corpus. For an unknown name, the error suggests the closest match.
 func Name(c *corpus.Corpus, rules []*check.Rule, name string) (string, error) {
-	name = strings.Join(strings.Fields(name), " ")
-	e := &explainer{c: c}
+	name = source.OneLine(name)
+	e := &explainer{c: c, mentions: map[*parse.Mention]bool{}, rows: map[*parse.Row]bool{}}
 	if e.ids(name) {
 		return e.out.String(), nil
 	}
@@ -78,8 +76,7 @@ func Name(c *corpus.Corpus, rules []*check.Rule, name string) (string, error) {
 	return e.out.String(), nil
 }
 
-// NoRule is the error for a name that no rule has, where there is no corpus to
-// look it up in and why says so.
+// NoRule returns the error for an unknown rule if the corpus can't be loaded either.
 func NoRule(rules []*check.Rule, name string, why error) error {
 	if near := nearest(name, check.KnownNames(rules).Rules); near != "" {
 		return fmt.Errorf("no rule is named %q%s", name, near)
@@ -87,16 +84,14 @@ func NoRule(rules []*check.Rule, name string, why error) error {
 	return fmt.Errorf("no rule is named %q, and there is no corpus to look it up in: %w", name, why)
 }
 
-// unknown is the error for a name that nothing has.
 func unknown(name string, known []string) error {
 	if near := nearest(name, known); near != "" {
 		return fmt.Errorf("nothing is named %q%s", name, near)
 	}
-	return fmt.Errorf("nothing is named %q: a name is a rule (link/dangling), a principle (messaging P4), a core (C3), a register id (D-062), an anti-pattern, a domain, or the path of a document", name)
+	return fmt.Errorf("nothing is named %q; try a rule (link/dangling), a principle (messaging P4), a core principle (C3), an id (D-062), an anti-pattern, a domain, or a document's path", name)
 }
 
-// nearest offers the known name that comes nearest; two edits make anything of a
-// very short one.
+// nearest suggests the closest known name. A very short name is close to too many names.
 func nearest(name string, known []string) string {
 	if len(name) < 4 {
 		return ""
@@ -108,9 +103,12 @@ func nearest(name string, known []string) string {
 type explainer struct {
 	page
 	c *corpus.Corpus
+	// mentions and rows are already on the page.
+	mentions map[*parse.Mention]bool
+	rows     map[*parse.Row]bool
 }
 
-// ids explains a register id, or each of a range, registered or only named.
+// ids explains an id or a range of ids, whether or not they are registered.
 func (e *explainer) ids(name string) bool {
 	m := parse.ID(strings.ToUpper(name))
 	if m == nil {
@@ -133,8 +131,7 @@ func (e *explainer) ids(name string) bool {
 	return true
 }
 
-// undefined explains what documents name and nothing defines: a core without a
-// core document, an anti-pattern without a register.
+// undefined explains a core or an anti-pattern that is cited but not defined.
 func (e *explainer) undefined(name string) bool {
 	if before, number, _, ok := corpus.NumberedName(name, 'C'); ok && (before == "" || before == "core") {
 		return e.writeUndefinedCore(number)
@@ -143,6 +140,7 @@ func (e *explainer) undefined(name string) bool {
 	if len(e.c.AntiPatternUses(id)) == 0 {
 		return false
 	}
-	e.writeUndefinedAntiPattern(id)
+	e.text("", id+" — an anti-pattern that no register defines")
+	e.antiPatternUses(id)
 	return true
 }

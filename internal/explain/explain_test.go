@@ -220,8 +220,8 @@ func TestUnknownNames(t *testing.T) {
 		"domains/sample/topics": `did you mean "domains/sample/topic.md"?`,
 		"link/dangeling":        `did you mean "link/dangling"?`,
 		"first-principles.md":   "2 documents are named so",
-		"xy":                    "a name is a rule",
-		"":                      "a name is a rule",
+		"xy":                    "try a rule",
+		"":                      "try a rule",
 	} {
 		if _, err := Name(c, testRules, name); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", name, err, want)

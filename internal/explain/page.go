@@ -2,17 +2,20 @@ package explain
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"atelier/internal/corpus"
+	"atelier/internal/parse"
 	"atelier/internal/source"
 )
 
 // page collects the text of an explanation.
 type page struct{ out strings.Builder }
 
-// title opens the page: a name, what it stands for, and where that is said.
+// title starts the page with a name, its meaning, and the place of its definition.
 func (p *page) title(name, what string, file *source.File, span source.Span) {
 	if what != "" {
 		name += " — " + what
@@ -27,14 +30,12 @@ func (p *page) part(heading string) { fmt.Fprintf(&p.out, "\n%s\n", heading) }
 // line writes one line as it is.
 func (p *page) line(text string) { p.out.WriteString(text + "\n") }
 
-// text writes a paragraph, wrapped, behind an indent.
+// text writes a wrapped, indented paragraph.
 func (p *page) text(indent, text string) { p.hanging(indent, indent, text) }
 
-// hanging is the same with another indent for the first line.
+// hanging is like text, with a different indent for the first line.
 func (p *page) hanging(first, rest, text string) {
-	text = strings.Join(strings.Fields(text), " ")
-	p.out.WriteString(first + source.Wrap(text, utf8.RuneCountInString(first), rest))
-	p.out.WriteByte('\n')
+	p.line(first + source.Wrap(source.OneLine(text), utf8.RuneCountInString(first), rest))
 }
 
 // An entry of a list is a place and what it says.
@@ -58,23 +59,18 @@ func at(file *source.File, span source.Span) string {
 	return fmt.Sprintf("%s:%d", file.Path, file.Line(span.Start))
 }
 
-// standing is the document's place in the manifest, or "".
-func standing(c *corpus.Corpus, d *corpus.Document) string {
+// status describes a document's row in the manifest, and marks the row as shown.
+func (e *explainer) status(d *corpus.Document) string {
 	if d.Row == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s (%s)", listed(d.Row.SinceText, d.Row.Status), at(c.Manifest.Document.File, d.Row.Row.Span))
+	e.rows[d.Row.Row] = true
+	return fmt.Sprintf("%s (%s)", listed(d.Row.SinceText, d.Row.Status), at(e.c.Manifest.Document.File, d.Row.Row.Span))
 }
 
-// listed joins what is there with commas.
+// listed joins the nonempty parts with commas.
 func listed(parts ...string) string {
-	var there []string
-	for _, part := range parts {
-		if part != "" {
-			there = append(there, part)
-		}
-	}
-	return strings.Join(there, ", ")
+	return strings.Join(source.Filter(parts, func(part string) bool { return part != "" }), ", ")
 }
 
 // fitted wraps the paragraphs and lists of a Markdown page for a terminal. Code
@@ -118,4 +114,67 @@ func fitted(text string) string {
 	}
 	flush()
 	return p.out.String()
+}
+
+// statement writes a part of a document. It rewraps paragraphs, but not tables or code.
+func (p *page) statement(d *corpus.Document, span source.Span) {
+	parts := map[int]func(){} // by offset
+	for _, b := range d.Blocks {
+		if b.Kind != parse.CellBlock && b.Prose.Text != "" {
+			parts[b.Span.Start] = func() { p.paragraph(d, b) }
+		}
+	}
+	for _, t := range d.Tables {
+		parts[t.Span.Start] = func() { p.verbatim(d.File.Slice(t.Span)) }
+	}
+	for _, f := range d.Fences {
+		parts[f.Span.Start] = func() { p.verbatim(d.File.Slice(f.Span)) }
+	}
+	for _, start := range source.Filter(slices.Sorted(maps.Keys(parts)), span.Contains) {
+		p.line("")
+		parts[start]()
+	}
+}
+
+func (p *page) paragraph(d *corpus.Document, b *parse.Block) {
+	text := joined(d.File.Slice(b.Span))
+	switch {
+	case b.Kind == parse.HeadingBlock:
+		p.text("  ", b.Prose.Text)
+	case b.Item == nil:
+		p.text("  ", text)
+	case b.Item.Block == b:
+		indent := strings.Repeat("  ", max(b.Item.Depth, 1))
+		p.hanging(indent+"- ", indent+"  ", text)
+	default:
+		p.text(strings.Repeat("  ", max(b.Item.Depth, 1)+1), text)
+	}
+}
+
+// verbatim writes lines as they are.
+func (p *page) verbatim(text string) {
+	for line := range strings.SplitSeq(strings.TrimRight(text, "\n"), "\n") {
+		p.line(strings.TrimRight("  "+line, " "))
+	}
+}
+
+// joined puts the Markdown of a paragraph on one line. A line break inside a word or a
+// path doesn't become a space.
+func joined(raw string) string {
+	var out strings.Builder
+	for line := range strings.SplitSeq(raw, "\n") {
+		line = strings.TrimSpace(strings.TrimLeft(line, " \t>"))
+		before := out.String()
+		switch {
+		case before == "" || line == "":
+		case strings.Count(before, "`")%2 == 1:
+			if !parse.JoinsCode(before) {
+				out.WriteByte(' ')
+			}
+		case !parse.JoinsLines(before, line):
+			out.WriteByte(' ')
+		}
+		out.WriteString(line)
+	}
+	return out.String()
 }

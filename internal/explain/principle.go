@@ -6,33 +6,24 @@ import (
 
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
-// writePrinciple writes what a principle says, what it rests on, what breaches it
-// and what names it.
+// writePrinciple writes a principle's statement, cores, violations, and citations.
 func (e *explainer) writePrinciple(p *corpus.Principle) {
 	d := p.Domain
 	e.title(p.Name(), p.Title, d.First.File, p.Section.Span)
 	e.statement(d.First, p.Statement)
 	e.derivation(p)
-	rows := map[*parse.Row]bool{}
 	if p.Row != nil {
-		rows[p.Row.Row] = true
+		e.rows[p.Row.Row] = true
 	}
-	e.breaches(p, rows)
-	e.antiPatternsOf(p, rows)
-	e.citations(e.c.Citations(p), applied, func(ref *corpus.Reference) bool { return rows[rowOf(ref)] })
+	e.breaches(p)
+	e.antiPatternsOf(p)
+	e.citations(e.c.Citations(p))
 }
 
-// rowOf is the table row that a reference stands in, or nil.
-func rowOf(ref *corpus.Reference) *parse.Row {
-	if ref.Mention == nil || ref.Mention.Block == nil {
-		return nil
-	}
-	return ref.Mention.Block.TableRow()
-}
-
-// derivation lists the cores of a principle and why.
+// derivation lists the cores of a principle, with the reason from its trace row.
 func (e *explainer) derivation(p *corpus.Principle) {
 	numbers := p.CoreNumbers()
 	if len(numbers) == 0 {
@@ -62,12 +53,11 @@ func quoted(text string) string {
 	return "“" + text + "”"
 }
 
-// breaches lists the violation rows that breach a principle, and marks them as
-// shown.
-func (e *explainer) breaches(p *corpus.Principle, rows map[*parse.Row]bool) {
+// breaches lists the violations of a principle.
+func (e *explainer) breaches(p *corpus.Principle) {
 	var violations []entry
 	for _, v := range e.c.ViolationsOf(p) {
-		rows[v.Row] = true
+		e.rows[v.Row] = true
 		text := v.Text
 		if primary, _ := v.Breaches(); !slices.Contains(primary, p) {
 			text += " (secondary)"
@@ -77,9 +67,8 @@ func (e *explainer) breaches(p *corpus.Principle, rows map[*parse.Row]bool) {
 	e.list("Breached by", violations)
 }
 
-// antiPatternsOf lists the registered anti-patterns that breach a principle or
-// compound its breach, and marks their rows as shown.
-func (e *explainer) antiPatternsOf(p *corpus.Principle, rows map[*parse.Row]bool) {
+// antiPatternsOf lists the anti-patterns that breach a principle or compound its breach.
+func (e *explainer) antiPatternsOf(p *corpus.Principle) {
 	names := func(refs []*corpus.Reference) bool {
 		return slices.ContainsFunc(refs, func(ref *corpus.Reference) bool { return ref.Principle == p })
 	}
@@ -94,8 +83,96 @@ func (e *explainer) antiPatternsOf(p *corpus.Principle, rows map[*parse.Row]bool
 		default:
 			continue
 		}
-		rows[a.Row] = true
+		e.rows[a.Row] = true
 		patterns = append(patterns, entry{at(a.Document.File, a.Span), fmt.Sprintf("%s (%s): %s", a.ID, how, a.Summary)})
 	}
 	e.list("Anti-patterns", patterns)
+}
+
+// writeCore writes a core principle, the principles that derive from it, and its citations.
+func (e *explainer) writeCore(core *corpus.Core) {
+	e.title(core.ID(), core.Title, core.Document.File, core.Section.Span)
+	e.statement(core.Document, core.Statement)
+	e.derivedFrom(core.Number)
+	e.citations(e.c.CoreCitations(core))
+}
+
+// writeUndefinedCore writes the citations of a core if the corpus has no core document.
+func (e *explainer) writeUndefinedCore(number int) bool {
+	refs := source.Filter(e.c.References, func(ref *corpus.Reference) bool {
+		return ref.Kind == corpus.ToCore && ref.Mention != nil && ref.Mention.Number == number && !ref.Generated
+	})
+	if len(refs) == 0 {
+		return false
+	}
+	e.text("", fmt.Sprintf("C%d — no core document defines it", number))
+	e.derivedFrom(number)
+	e.citations(refs)
+	return true
+}
+
+// derivedFrom lists the principles that derive from a core.
+func (e *explainer) derivedFrom(number int) {
+	var derived []entry
+	for _, d := range e.c.Domains {
+		for _, p := range d.Principles {
+			numbers := p.CoreNumbers()
+			i := slices.Index(numbers, number)
+			if i < 0 {
+				continue
+			}
+			for _, m := range p.Definition.Cores {
+				e.mentions[m] = true
+			}
+			text, place := fmt.Sprintf("%s %s", p.Name(), p.Title), at(d.First.File, p.Section.Span)
+			if i == 0 {
+				text += " (primary)"
+			}
+			if p.Row != nil {
+				e.rows[p.Row.Row] = true
+				place = at(d.First.File, p.Row.Row.Span)
+				if p.Row.Why != "" {
+					text += ": " + p.Row.Why
+				}
+			}
+			derived = append(derived, entry{place, text})
+		}
+	}
+	e.list("Derived from it", derived)
+}
+
+// writeCores writes what the core document defines.
+func (e *explainer) writeCores() {
+	d := e.c.Core
+	e.introduce("core", d)
+	var cores []entry
+	for _, core := range e.c.Cores {
+		derived := len(e.c.DerivedFrom(core))
+		cores = append(cores, entry{at(d.File, core.Section.Span), fmt.Sprintf("%s %s: the source of %s", core.ID(), core.Title, source.Count(derived, "principle"))})
+	}
+	e.list("Core principles", cores)
+	e.linked(d)
+}
+
+// introduce starts the page of a document that defines principles.
+func (e *explainer) introduce(name string, d *corpus.Document) {
+	e.title(name, d.Title, d.File, d.TitleSpan)
+	if s := e.status(d); s != "" {
+		e.line(s)
+	}
+	e.opening(d)
+}
+
+// opening writes the paragraph that directly follows a document's title.
+func (e *explainer) opening(d *corpus.Document) {
+	for _, b := range d.Blocks {
+		if b.Span.Start < d.TitleSpan.End {
+			continue
+		}
+		if b.Kind == parse.ParagraphBlock && !b.Generated {
+			e.line("")
+			e.paragraph(d, b)
+		}
+		return
+	}
 }

@@ -9,7 +9,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// writeEntry writes what a register says of an id, and what names it.
+// writeEntry writes the register entry of an id, and its citations.
 func (e *explainer) writeEntry(entry *corpus.Entry, id string) {
 	doc := entry.Register.Document
 	e.title(id, entry.Title, doc.File, entry.Mention.Span)
@@ -18,12 +18,13 @@ func (e *explainer) writeEntry(entry *corpus.Entry, id string) {
 		about = listed(about, "since "+entry.Since)
 	}
 	e.line(about)
-	told := e.tells(entry, id)
+	e.description(doc, id)
 	if entry.Requires != "" {
-		e.requirement(entry)
+		e.part("Requires")
+		e.text("  ", entry.Requires+" in a section annotated with it")
 	}
 	e.metBy(entry)
-	e.citations(e.c.IDUses(id), nil, func(ref *corpus.Reference) bool { return ref.Mention == told })
+	e.citations(e.c.IDUses(id))
 }
 
 // metBy lists the documents whose front matter names an id.
@@ -39,10 +40,8 @@ func (e *explainer) metBy(required *corpus.Entry) {
 	e.list("Met by", places)
 }
 
-// tells writes the paragraph of the register's document that opens with the id,
-// as "**D-062.** …", and gives back the mention in it.
-func (e *explainer) tells(entry *corpus.Entry, id string) *parse.Mention {
-	doc := entry.Register.Document
+// description writes the paragraph that starts with an id, as in "**D-062.** …".
+func (e *explainer) description(doc *corpus.Document, id string) {
 	for _, m := range doc.Mentions {
 		b := m.Block
 		if m.Text != id || m.Start != 0 || b.Kind != parse.ParagraphBlock || b.Generated || !strings.HasPrefix(m.After(), ".") && !strings.HasPrefix(m.After(), ":") {
@@ -50,18 +49,12 @@ func (e *explainer) tells(entry *corpus.Entry, id string) *parse.Mention {
 		}
 		e.line("")
 		e.paragraph(doc, b)
-		return m
+		e.mentions[m] = true
+		return
 	}
-	return nil
 }
 
-// requirement writes what sections annotated with an id must hold.
-func (e *explainer) requirement(entry *corpus.Entry) {
-	e.part("Requires")
-	e.text("  ", fmt.Sprintf("%s in a section annotated with it", entry.Requires))
-}
-
-// writeUndefinedID writes what names an id that no register has.
+// writeUndefinedID writes the citations of an unregistered id.
 func (e *explainer) writeUndefinedID(id string) {
 	prefix, _, _ := strings.Cut(id, "-")
 	why := "no register defines ids that start with " + prefix + "-"
@@ -69,11 +62,10 @@ func (e *explainer) writeUndefinedID(id string) {
 		why = "no register defines it"
 	}
 	e.text("", id+" — "+why)
-	e.citations(e.c.IDUses(id), nil, nil)
+	e.citations(e.c.IDUses(id))
 }
 
-// writeAntiPattern writes what the register says of an anti-pattern, the
-// violations that it stands for, and what names it.
+// writeAntiPattern writes an anti-pattern's register entry, violations, and citations.
 func (e *explainer) writeAntiPattern(a *corpus.AntiPattern) {
 	e.title(a.ID, a.Summary, a.Document.File, a.Span)
 	e.principles("Breaches", a.Breaches)
@@ -89,28 +81,20 @@ func (e *explainer) writeAntiPattern(a *corpus.AntiPattern) {
 	e.antiPatternUses(a.ID)
 }
 
-// writeUndefinedAntiPattern writes what names an anti-pattern that no register
-// has.
-func (e *explainer) writeUndefinedAntiPattern(id string) {
-	e.text("", id+" — an anti-pattern that no register defines")
-	e.antiPatternUses(id)
-}
-
 func (e *explainer) antiPatternUses(id string) {
-	rows := map[*parse.Row]bool{}
 	var violations []entry
 	for _, d := range e.c.Documents {
 		for _, v := range d.StatedViolations() {
 			for _, ref := range v.AntiPatterns {
-				if ref.Text == id && !rows[v.Row] {
-					rows[v.Row] = true
+				if ref.Text == id && !e.rows[v.Row] {
+					e.rows[v.Row] = true
 					violations = append(violations, entry{at(d.File, v.Row.Span), quoted(rowText(v.Row.Cells[0]))})
 				}
 			}
 		}
 	}
 	e.list("Violations", violations)
-	e.citations(e.c.AntiPatternUses(id), nil, func(ref *corpus.Reference) bool { return rows[rowOf(ref)] })
+	e.citations(e.c.AntiPatternUses(id))
 }
 
 // principles lists the principles that cells of a register name.
