@@ -23,8 +23,6 @@ all current errors and warnings in a file. Commit this file. After that,
 
 After you fix a finding, run "atelier baseline prune" to remove its entry.`,
 		Example: "  atelier baseline write\n  atelier baseline prune\n  atelier baseline write --baseline old-findings.json",
-		Args:    cobra.NoArgs,
-		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	c.PersistentFlags().StringVar(&file, "baseline", "", "baseline `FILE` (default: "+check.BaselineFile+" in the corpus root)")
 	c.AddCommand(

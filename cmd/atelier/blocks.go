@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"atelier/internal/check"
 	"atelier/internal/check/rules"
 	"atelier/internal/config"
@@ -16,25 +18,25 @@ import (
 	"atelier/internal/diag"
 	"atelier/internal/matrix"
 	"atelier/internal/report"
+	"atelier/internal/source"
 )
 
 // A blockMaker is a set of generated blocks and the command that writes them.
 type blockMaker struct {
-	// name is what the blocks make up, command the line that writes them.
+	// name describes the blocks in messages, and command is the command that writes them.
 	name, command string
 	render        matrix.Renderer
 	pages         []matrix.Page
 	folder        func(*config.Config) string
-	// inputs are the rules and groups whose errors the blocks would carry on.
+	// inputs are the rules and groups whose errors would make the blocks wrong.
 	inputs []string
 }
 
 // A rewrite is a file whose generated blocks change.
 type rewrite struct {
-	name           string
-	before, after  string
-	old, content   []byte // old is nil for a file that is created
-	created, stale bool
+	name          string
+	before, after string
+	old, content  []byte // old is nil for a file that is created
 }
 
 // rewriteBlocks brings the blocks up to date, or shows what is stale.
@@ -54,23 +56,18 @@ func (a *app) rewriteBlocks(ctx context.Context, maker *blockMaker, checkOnly bo
 	if err != nil {
 		return err
 	}
-	stale := 0
 	var created []string
 	for _, r := range rewrites {
-		if !r.stale {
-			continue
-		}
-		stale++
 		if checkOnly {
 			if _, err := fmt.Fprint(a.env.stdout, report.UnifiedDiff(o.folderFor("")+r.name, r.before, r.after)); err != nil {
 				return err
 			}
 			continue
 		}
-		if r.created {
+		if r.old == nil {
 			created = append(created, r.name)
 			if err := o.root.MkdirAll(path.Dir(r.name), 0o755); err != nil {
-				return fmt.Errorf("cannot make the folder %s: %w", path.Dir(r.name), reason(err))
+				return fmt.Errorf("cannot create the folder %s: %w", path.Dir(r.name), reason(err))
 			}
 		}
 		if err := replaceFile(o.root, r.name, r.old, r.content); err != nil {
@@ -78,7 +75,7 @@ func (a *app) rewriteBlocks(ctx context.Context, maker *blockMaker, checkOnly bo
 		}
 		a.note("wrote %s", r.name)
 	}
-	switch {
+	switch stale := len(rewrites); {
 	case stale == 0:
 		a.note("the %s is up to date", maker.name)
 	case checkOnly && stale == 1:
@@ -89,9 +86,7 @@ func (a *app) rewriteBlocks(ctx context.Context, maker *blockMaker, checkOnly bo
 	return a.list(ctx, o, created)
 }
 
-// inputsSound refuses to make blocks from a corpus whose parts that they are
-// made of have errors: the blocks would carry them on. Errors that the baseline
-// accepts are known, and don't stop the command.
+// inputsSound returns an error if the source of the blocks has errors that aren't in the baseline.
 func (o *opened) inputsSound(maker *blockMaker) error {
 	baseline, err := o.readBaseline("")
 	if err != nil && !errors.Is(err, check.ErrNoBaseline) {
@@ -119,34 +114,22 @@ func (o *opened) definesModel(d *diag.Diagnostic) bool {
 	return inModel && d.Tier <= diag.Rows && d.Tier != diag.Apart
 }
 
-// rewrites is every file with blocks as it is and as it should be.
+// rewrites returns the files that have outdated blocks or are missing.
 func (o *opened) rewrites(maker *blockMaker) ([]rewrite, error) {
-	blocks := map[string][]*matrix.Block{}
+	stale := map[*corpus.Document][]*matrix.Block{}
+	elsewhere := map[string]bool{} // the names of existing blocks
 	for _, b := range matrix.FindBlocks(o.corpus, maker.render) {
-		blocks[b.Document.Path] = append(blocks[b.Document.Path], b)
+		elsewhere[b.Name] = true
+		if b.Stale() {
+			stale[b.Document] = append(stale[b.Document], b)
+		}
 	}
 	var out []rewrite
 	for _, d := range o.corpus.Documents {
-		list := blocks[d.Path]
-		if len(list) == 0 {
-			continue
-		}
-		r := rewrite{name: d.Path, before: d.File.Text, after: matrix.RewriteBlocks(d.File.Text, list)}
-		r.stale = r.before != r.after
-		var edits []diag.Edit
-		for _, b := range list {
-			if b.Stale() {
-				edits = append(edits, diag.Edit{File: d.File, Span: b.Span, Text: b.Want})
-			}
-		}
-		r.old = d.File.Content()
-		r.content, _ = diag.Apply(d.File, edits)
-		out = append(out, r)
-	}
-	elsewhere := map[string]bool{} // the names of blocks that stand somewhere
-	for _, list := range blocks {
-		for _, b := range list {
-			elsewhere[b.Name] = true
+		if blocks := stale[d]; blocks != nil {
+			edits := source.Map(blocks, func(b *matrix.Block) diag.Edit { return diag.Edit{File: d.File, Span: b.Span, Text: b.Want} })
+			content, _ := diag.Apply(d.File, edits)
+			out = append(out, rewrite{d.Path, d.File.Text, matrix.RewriteBlocks(d.File.Text, blocks), d.File.Content(), content})
 		}
 	}
 	for _, page := range maker.pages {
@@ -158,7 +141,7 @@ func (o *opened) rewrites(maker *blockMaker) ([]rewrite, error) {
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			text := page.New(o.corpus, maker.render)
-			out = append(out, rewrite{name: name, after: text, content: []byte(text), created: true, stale: true})
+			out = append(out, rewrite{name: name, after: text, content: []byte(text)})
 		case err != nil:
 			return nil, fmt.Errorf("cannot read %s: %w", name, reason(err))
 		default:
@@ -166,4 +149,34 @@ func (o *opened) rewrites(maker *blockMaker) ([]rewrite, error) {
 		}
 	}
 	return out, nil
+}
+
+func newMatrix(a *app) *cobra.Command {
+	var checkOnly bool
+	c := &cobra.Command{
+		Use:   "matrix",
+		Short: "Update the generated tables in matrix/*.md",
+		Long: `Updates the principles matrix and the coverage tables. atelier changes only the
+text between the atelier:begin and atelier:end markers.
+
+If a table isn't in any file yet, atelier creates its file and adds the file to
+the manifest. If a file with this name exists but has no markers, the command
+fails.`,
+		Example: `  atelier matrix
+  atelier matrix --check     # for CI: fail if a table is outdated`,
+		Args:        cobra.NoArgs,
+		Annotations: map[string]string{exitOne: "--check found an outdated block, or the source of a block has errors"},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return a.rewriteBlocks(cmd.Context(), matrixBlocks, checkOnly)
+		},
+	}
+	c.Flags().BoolVar(&checkOnly, "check", false, "print outdated blocks as a diff, write nothing, and exit with 1")
+	return c
+}
+
+// matrixBlocks are the blocks of the matrix folder.
+var matrixBlocks = &blockMaker{
+	name: "matrix", command: "atelier matrix", render: matrix.Render, pages: matrix.Pages,
+	folder: func(c *config.Config) string { return c.Matrix },
+	inputs: []string{"principle", "trace", "source", "generated/markers", "generated/unknown-block"},
 }

@@ -2,10 +2,10 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -63,11 +63,11 @@ Findings go to stdout, and the summary goes to stderr.`,
 		},
 	}
 	flags := c.Flags()
-	flags.StringVar(&f.format, "format", "text", "output `FORMAT`: "+strings.Join(report.Formats(), ", "))
+	choiceVar(flags, &f.format, "format", "text", "output `FORMAT`", report.Formats()...)
 	flags.StringArrayVar(&f.outputs, "output", nil, "also write the findings to a file, as `FORMAT=FILE` (repeatable)")
 	flags.StringSliceVar(&f.selected, "select", nil, "check only this `RULE` or group, such as link (repeatable)")
 	flags.StringSliceVar(&f.ignore, "ignore", nil, "skip this `RULE` or group (repeatable)")
-	flags.StringVar(&f.failOn, "fail-on", "error", "lowest `SEVERITY` that fails the check: error, warning, info, or never")
+	choiceVar(flags, &f.failOn, "fail-on", "error", "lowest `SEVERITY` that fails the check", "error", "warning", "info", "never")
 	flags.IntVar(&f.maxWarnings, "max-warnings", -1, "allow at most `N` warnings; -1 means no limit")
 	flags.BoolVar(&f.fix, "fix", false, "correct mistakes that have only one right answer")
 	flags.BoolVar(&f.diff, "diff", false, "print the corrections of --fix as a diff, and change nothing")
@@ -87,43 +87,27 @@ type inspection struct {
 	opened *opened
 	all    []*check.Rule
 	within func(path string) bool
-	// accepted are the fingerprints of the baseline's entries for files within.
+	// accepted has the fingerprints of the baseline entries for the selected files.
 	accepted map[string]bool
 	// inspection has the findings of the loaded corpus, unless they are fixed.
 	inspection *check.Inspection
 	check.Options
 }
 
-// check checks the corpus, and again if somebody saved a document in the meantime.
+// check checks the corpus. If someone saves a document during the check, it starts over.
 func (a *app) check(ctx context.Context, args []string, f checkFlags) error {
 	const attempts = 5
-	err := a.checkOnce(ctx, args, f)
-	for range attempts - 1 {
-		if saved := (*savedError)(nil); !errors.As(err, &saved) {
-			break
+	for attempt := 1; ; attempt++ {
+		if err := a.checkOnce(ctx, args, f); !errors.Is(err, errSaved) || attempt == attempts {
+			return err
 		}
-		err = a.checkOnce(ctx, args, f)
 	}
-	return err
 }
 
-// A savedError says that a document was saved after it was checked.
-type savedError struct{ name string }
-
-func (e *savedError) Error() string {
-	return fmt.Sprintf("somebody saved %s while atelier checked it; run the command again", e.name)
-}
+var errSaved = errors.New("changed while atelier was checking it; run the command again")
 
 func (a *app) checkOnce(ctx context.Context, args []string, f checkFlags) error {
 	if err := f.agree(); err != nil {
-		return err
-	}
-	fail, err := failLevel(f.failOn)
-	if err != nil {
-		return err
-	}
-	color, err := a.useColor(a.env.stdoutTTY)
-	if err != nil {
 		return err
 	}
 	outputs, err := f.parseOutputs()
@@ -151,21 +135,21 @@ func (a *app) checkOnce(ctx context.Context, args []string, f checkFlags) error 
 	}
 	defer in.opened.close()
 	for _, o := range outputs {
-		if err := in.opened.spares(o[1]); err != nil {
+		if err := in.opened.spares(o.file); err != nil {
 			return err
 		}
 	}
 	here := len(args) == 0 && a.root == "" && in.opened.corpus.Config.Plain
 	if in.opened.corpus.Config.Plain {
 		if here {
-			args = []string{"."} // the root may be the top of a repository, and not what is worked on
+			args = []string{"."} // the root may be the top of a large repository
 		}
 		if len(f.selected) == 0 {
 			in.Chosen, _ = check.Select(in.all, nil, append(f.ignore, aboutTheSite...)) // the names are known
 		}
 	}
 	if in.within, err = in.opened.limit(args); err != nil && here {
-		return fmt.Errorf("no Markdown file is at or below the current folder; to check the whole repository, run atelier check -C %s", in.opened.dir)
+		return fmt.Errorf("the current folder contains no Markdown files; to check the whole repository, run atelier check -C %s", in.opened.dir)
 	} else if err != nil {
 		return err
 	}
@@ -178,11 +162,11 @@ func (a *app) checkOnce(ctx context.Context, args []string, f checkFlags) error 
 	if err != nil {
 		return err
 	}
-	if err := in.write(findings, outputs, color); err != nil {
+	if err := in.write(findings, outputs); err != nil {
 		return err
 	}
 	open, _ := findings.Open()
-	return verdict(open, fail, f.maxWarnings)
+	return f.verdict(open)
 }
 
 // namesFindings reports whether an output format has the fingerprints of findings.
@@ -190,8 +174,7 @@ func namesFindings(format string) bool {
 	return !slices.Contains([]string{"text", "concise", "github", "markdown", "junit"}, format)
 }
 
-// hasBaseline reports whether the corpus root has a baseline, as far as one can tell before it is
-// opened.
+// hasBaseline reports whether the corpus root has a baseline, without loading the corpus.
 func (a *app) hasBaseline() bool {
 	dir, err := a.findRoot()
 	if err != nil {
@@ -201,80 +184,68 @@ func (a *app) hasBaseline() bool {
 	return err == nil
 }
 
-// aboutTheSite are the rules that only matter to those who build a site with atelier.
+// aboutTheSite are the rules that matter only if you build a site with atelier.
 var aboutTheSite = []string{"markdown/raw-html", "link/not-published", "site"}
 
-// agree is an error where flags rule each other out.
+// agree returns an error if flags contradict each other.
 func (f checkFlags) agree() error {
 	switch {
 	case f.fix && f.diff:
 		return errors.New("use either --fix or --diff, not both")
 	case f.statistics && f.format != "text":
-		return fmt.Errorf("--statistics is a table for people, and --format %s is not: give one of the two, or --output %s=FILE", f.format, f.format)
+		return fmt.Errorf("--statistics can't be combined with --format %s; to get both, use --output %s=FILE", f.format, f.format)
 	case f.maxWarnings < -1:
 		return fmt.Errorf("--max-warnings takes a number of warnings, or -1 for no limit, not %d", f.maxWarnings)
 	}
 	return nil
 }
 
-// parseOutputs reads FORMAT=FILE, and checks every format and file before
-// anything is done.
-func (f checkFlags) parseOutputs() ([][2]string, error) {
-	var out [][2]string
-	files := map[string]string{} // absolute path -> format
+// An outputFile is a value of --output.
+type outputFile struct{ format, file string }
+
+// parseOutputs validates the values of --output before any work is done.
+func (f checkFlags) parseOutputs() ([]outputFile, error) {
+	var out []outputFile
+	formats := map[string]string{} // by absolute path
 	for _, text := range f.outputs {
-		format, file, ok := strings.Cut(text, "=")
+		format, file, _ := strings.Cut(text, "=")
+		full, _ := filepath.Abs(file) // outputPlace reports a missing folder
 		switch {
-		case !ok || format == "" || file == "":
+		case format == "" || file == "":
 			return nil, fmt.Errorf("--output takes FORMAT=FILE, not %q", text)
 		case file == "-":
-			return nil, fmt.Errorf("--output writes files, and standard output has what --format says: write --format %s", format)
+			return nil, fmt.Errorf("--output only writes files; to write to stdout, use --format %s", format)
+		case formats[full] != "":
+			return nil, fmt.Errorf("--output names %s twice, for %s and for %s; use a separate file for each format", file, formats[full], format)
 		}
-		out = append(out, [2]string{format, file})
-	}
-	for _, format := range append([]string{f.format}, formatsOf(out)...) {
-		if !slices.Contains(report.Formats(), format) {
-			return nil, report.Write(nil, format, nil, report.Options{})
-		}
-	}
-	for _, o := range out {
-		if err := outputPlace(o[1]); err != nil {
+		if err := cmp.Or(oneOf("the format of --output", format, report.Formats()), outputPlace(file)); err != nil {
 			return nil, err
 		}
-		full, err := filepath.Abs(o[1])
-		if err != nil {
-			return nil, err
-		}
-		if before, twice := files[full]; twice {
-			return nil, fmt.Errorf("--output names %s twice, for %s and for %s: give each format a file of its own", o[1], before, o[0])
-		}
-		files[full] = o[0]
+		out, formats[full] = append(out, outputFile{format, file}), format
 	}
 	return out, nil
 }
 
-func formatsOf(outputs [][2]string) []string {
-	var formats []string
-	for _, o := range outputs {
-		formats = append(formats, o[0])
-	}
-	return formats
+func formatsOf(outputs []outputFile) []string {
+	return source.Map(outputs, func(o outputFile) string { return o.format })
 }
 
-// run checks, fixes where that is asked for, and leaves what is to be shown.
+// run checks the corpus, applies fixes if requested, and returns the findings to show.
 func (in *inspection) run(ctx context.Context) (*report.Findings, error) {
 	c := in.opened.corpus
-	isNew := func(*corpus.Corpus, check.Outcome) func(i int) bool { return func(int) bool { return true } }
 	if in.flags.since != "" {
 		before, err := in.baseOf(ctx)
 		if err != nil {
 			return nil, err
 		}
-		isNew, in.Known = before.isNew, before.has
+		in.Known = before.has
 	}
 	shown := func(c *corpus.Corpus, out check.Outcome) func(i int) bool {
-		inner := isNew(c, out)
-		return func(i int) bool { return in.shows(out.Diagnostics[i]) && inner(i) }
+		var old map[*diag.Diagnostic]bool
+		if in.Known != nil {
+			old = in.Known(c, out.Diagnostics)
+		}
+		return func(i int) bool { return in.shows(out.Diagnostics[i]) && !old[out.Diagnostics[i]] }
 	}
 	var out check.Outcome
 	if in.flags.fix {
@@ -297,8 +268,8 @@ func (in *inspection) run(ctx context.Context) (*report.Findings, error) {
 	return findings, nil
 }
 
-// shows reports whether a PATH argument covers a finding: that a baseline entry is
-// stale is one of the entry's file.
+// shows reports whether a PATH argument covers a finding. A stale baseline entry belongs
+// to the file that the entry names.
 func (in *inspection) shows(d *diag.Diagnostic) bool {
 	if in.Baseline == nil || d.File != in.Baseline.File {
 		return in.within(d.File.Path)
@@ -322,10 +293,8 @@ func (in *inspection) deliver(fixed *check.Fixed) error {
 			continue
 		}
 		if in.flags.diff {
-			if err := in.env.out.print("patch", func(w io.Writer) error {
-				_, err := io.WriteString(w, report.UnifiedDiff(in.opened.folderFor("")+path, string(before), string(content)))
-				return err
-			}); err != nil {
+			patch := report.UnifiedDiff(in.opened.folderFor("")+path, string(before), string(content))
+			if err := in.env.out.send("patch", []byte(patch)); err != nil {
 				return err
 			}
 			continue
@@ -338,43 +307,34 @@ func (in *inspection) deliver(fixed *check.Fixed) error {
 	return nil
 }
 
-// write shows the findings, and writes the further formats to their files.
-func (in *inspection) write(findings *report.Findings, outputs [][2]string, color bool) error {
+// write prints the findings and writes the files of --output.
+func (in *inspection) write(findings *report.Findings, outputs []outputFile) error {
 	prefix := in.opened.repositoryPrefix()
 	infos := in.flags.infos || in.flags.failOn == "info" || len(in.flags.selected) > 0
-	options := report.Options{
-		Color: color && !in.flags.diff, Wrap: in.env.stdoutTTY && !in.flags.diff, Prefix: prefix, Infos: infos,
-	}
-	write := func(w io.Writer) error {
-		if in.flags.statistics {
-			_, err := io.WriteString(w, report.Statistics(findings))
-			return err
-		}
-		return report.Write(w, in.flags.format, findings, options)
-	}
-	stream := in.env.out
+	stream, options := in.env.out, report.Options{Prefix: prefix, Infos: infos}
 	if in.flags.diff {
-		stream = in.env.err // stdout holds the diff, which other programs read
+		stream = in.env.err // stdout has the diff, which other programs read
+	} else {
+		options.Color, options.Wrap = in.useColor(), in.env.stdoutTTY
 	}
 	var text bytes.Buffer
-	if err := write(&text); err != nil {
+	if in.flags.statistics {
+		text.WriteString(report.Statistics(findings))
+	} else if err := report.Write(&text, in.flags.format, findings, options); err != nil {
 		return err
 	}
 	if name := in.opened.corpus.Changed(); name != "" {
-		return &savedError{name}
+		return fmt.Errorf("%s %w", name, errSaved)
 	}
-	if err := stream.print(in.flags.format, func(w io.Writer) error {
-		_, err := text.WriteTo(w)
-		return err
-	}); err != nil {
+	if err := stream.send(in.flags.format, text.Bytes()); err != nil {
 		return err
 	}
 	for _, o := range outputs {
 		var b bytes.Buffer
-		if err := report.Write(&b, o[0], findings, report.Options{Prefix: prefix, Infos: infos}); err != nil {
+		if err := report.Write(&b, o.format, findings, report.Options{Prefix: prefix, Infos: infos}); err != nil {
 			return err
 		}
-		if err := writeOutput(o[1], b.Bytes()); err != nil {
+		if err := writeOutput(o.file, b.Bytes()); err != nil {
 			return err
 		}
 	}
@@ -399,17 +359,10 @@ func (in *inspection) write(findings *report.Findings, outputs [][2]string, colo
 
 // correctable is the number of findings that --fix corrects.
 func correctable(open []*diag.Diagnostic) int {
-	n := 0
-	for _, d := range open {
-		if d.Fix != nil && d.Fix.Safe {
-			n++
-		}
-	}
-	return n
+	return len(source.Filter(open, func(d *diag.Diagnostic) bool { return d.Fix != nil && d.Fix.Safe }))
 }
 
-// summaryLimit is a little less than what GitHub takes for the summary of a step:
-// it drops a longer one whole.
+// summaryLimit is slightly below GitHub's limit for a step summary. GitHub drops longer summaries.
 const summaryLimit = 1<<20 - 1<<10
 
 // appendSummary adds the findings to the summary of a GitHub step.
@@ -429,38 +382,26 @@ func appendSummary(name string, findings *report.Findings, prefix string) error 
 	}
 	text, left := report.Shortened(b.String(), max(0, summaryLimit-int(before)), func(line string) int { return len(line) })
 	if left > 0 {
-		text += "\n" + source.Count(left, "more finding") + ": a summary is cut at 1 MiB.\n"
+		text += "\n" + source.Count(left, "more finding") + " left out, because GitHub limits a summary to 1 MiB.\n"
 	}
 	_, err = file.WriteString(text)
 	return err
 }
 
-func failLevel(name string) (diag.Severity, error) {
-	if name == "never" {
-		return diag.Error + 1, nil
+// verdict returns exit code 1 if the findings reach --fail-on or exceed --max-warnings.
+func (f checkFlags) verdict(found []*diag.Diagnostic) error {
+	level, fails := diag.ParseSeverity(f.failOn) // "never" isn't a severity
+	if fails && slices.ContainsFunc(found, func(d *diag.Diagnostic) bool { return d.Severity >= level }) {
+		return findings("")
 	}
-	s, ok := diag.ParseSeverity(name)
-	if !ok || s == diag.Off {
-		return 0, fmt.Errorf("--fail-on must be error, warning, info, or never, not %q", name)
-	}
-	return s, nil
-}
-
-// verdict is exit code 1 where a finding reaches the level.
-func verdict(found []*diag.Diagnostic, fail diag.Severity, maxWarnings int) error {
-	for _, d := range found {
-		if d.Severity >= fail {
-			return findings("")
-		}
-	}
-	if _, warnings, _ := diag.Count(found); maxWarnings >= 0 && warnings > maxWarnings {
-		return findings("%d warnings, but --max-warnings allows only %d", warnings, maxWarnings)
+	if _, warnings, _ := diag.Count(found); f.maxWarnings >= 0 && warnings > f.maxWarnings {
+		return findings("%s, but --max-warnings allows only %d", source.Count(warnings, "warning"), f.maxWarnings)
 	}
 	return nil
 }
 
-// readBaseline reads the accepted findings: of a file that is named, or of the
-// default one. Without either it is [check.ErrNoBaseline].
+// readBaseline reads the named baseline, or else the default baseline. If there is no
+// default baseline, it returns [check.ErrNoBaseline].
 func (o *opened) readBaseline(name string) (*check.Baseline, error) {
 	if name != "" {
 		content, err := source.ReadNamed(name)

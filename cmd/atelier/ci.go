@@ -7,8 +7,7 @@ import (
 	"strings"
 )
 
-// ciFiles are the files that run the check in CI: the place of each in a repository, and
-// what is left to do.
+// ciFiles has the path of each CI service's file, and the user's next step.
 var ciFiles = map[string]struct{ path, next string }{
 	"github": {".github/workflows/atelier.yml", "commit the file"},
 	"gitlab": {".gitlab/atelier.yml", `add the line "include: .gitlab/atelier.yml" to .gitlab-ci.yml, and commit both files`},
@@ -19,10 +18,7 @@ var plainFolder = regexp.MustCompile(`^[\pL\pN ._/-]*$`)
 
 // createCI writes the file that checks the corpus in CI. The service is a key of ciFiles.
 func (a *app) createCI(service string) error {
-	file, known := ciFiles[service]
-	if !known {
-		return fmt.Errorf("--ci takes github or gitlab, not %q", service)
-	}
+	file := ciFiles[service]
 	o, err := a.openRoot()
 	if err != nil {
 		return err
@@ -33,7 +29,7 @@ func (a *app) createCI(service string) error {
 	case top == "":
 		return fmt.Errorf("%s isn't in a git repository: run git init first", o.dir)
 	case !plainFolder.MatchString(folder):
-		return fmt.Errorf("the name of the folder %q has characters with a special meaning in CI: rename the folder", folder)
+		return fmt.Errorf("the folder name %q contains characters that have a special meaning in CI; rename the folder", folder)
 	}
 	content, _ := templateFiles.ReadFile("templates/ci/" + service + ".yml") // part of the program, and tested
 	text := string(content)
@@ -48,7 +44,7 @@ func (a *app) createCI(service string) error {
 	if err := a.create(root, []draft{{file.path, []byte(text)}}); err != nil {
 		return err
 	}
-	a.note("the line with git clone installs atelier from https://HOST/OWNER/atelier; if your copy has another address, change the line")
+	a.note("the git clone line installs atelier from https://HOST/OWNER/atelier; if you host atelier elsewhere, change that line")
 	a.note("next: %s", file.next)
 	return nil
 }

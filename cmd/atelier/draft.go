@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"embed"
 	"fmt"
 	"path"
@@ -12,6 +13,7 @@ import (
 	"atelier/internal/config"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 //go:embed templates
@@ -21,15 +23,14 @@ var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(template.ParseFS(templateFiles, "templates/*.md"))
 })
 
-// A draft is the beginning of a document. Its form is sound, and authors don't have to delete
-// anything: the findings of a check are the list of what is left to write.
+// A draft is a new document. Authors don't have to delete anything from it, and the
+// findings of a check list what is left to write.
 type draft struct {
 	path    string // from the corpus root
 	content []byte
 }
 
-// draftCorpus is a tree of eight core principles, a manifest and two empty registers,
-// in the places of a configuration's defaults.
+// draftCorpus returns eight core principles, a manifest, and two empty registers.
 func draftCorpus() []draft {
 	cfg := config.Default()
 	return []draft{
@@ -43,17 +44,14 @@ func draftCorpus() []draft {
 // draftGitIgnore keeps the built site out of git.
 var draftGitIgnore = draft{".gitignore", []byte("/_site/\n")}
 
-// draftDomain is the document with the principles of a new domain in a folder, with a
-// principle for each title, or one without a title. It is an error if the folder or a title
-// can't be one.
+// draftDomain returns the first-principles document of a new domain, with one principle
+// per title. Without titles, it has one untitled principle.
 func draftDomain(cfg *config.Config, folder, title string, titles []string) (draft, error) {
 	name := path.Base(folder)
 	if !isName(name) {
-		return draft{}, fmt.Errorf("a domain cannot be named %q: lower-case letters and digits, joined by hyphens", name)
+		return draft{}, fmt.Errorf("a domain cannot be named %q; use lowercase letters, digits, and hyphens", name)
 	}
-	if title == "" {
-		title = titleOf(name)
-	}
+	title = cmp.Or(title, titleOf(name))
 	if err := checkTitles(append([]string{title}, titles...)); err != nil {
 		return draft{}, err
 	}
@@ -61,7 +59,7 @@ func draftDomain(cfg *config.Config, folder, title string, titles []string) (dra
 		Title             string
 		Principles, Names []string
 	}{Title: title}
-	if len(titles) == 0 { // the title of the first one is to be written
+	if len(titles) == 0 {
 		data.Principles, data.Names = []string{"P1."}, []string{"P1"}
 	}
 	for i, t := range titles {
@@ -71,15 +69,12 @@ func draftDomain(cfg *config.Config, folder, title string, titles []string) (dra
 	return draft{cfg.PrinciplesOf(folder), fillTemplate("domain.md", data)}, nil
 }
 
-// draftDocument is a derived document of a domain, which applies some of its
-// principles. It is an error if the topic or title cannot be one.
+// draftDocument returns a derived document that applies some principles of a domain.
 func draftDocument(d *corpus.Domain, topic, title string, applied []*corpus.Principle) (draft, error) {
 	if !isName(topic) || topic+".md" == path.Base(d.First.Path) {
-		return draft{}, fmt.Errorf("a derived document cannot be named %q: lower-case letters and digits, joined by hyphens", topic)
+		return draft{}, fmt.Errorf("a derived document cannot be named %q; choose another name with only lowercase letters, digits, and hyphens", topic)
 	}
-	if title == "" {
-		title = titleOf(topic)
-	}
+	title = cmp.Or(title, titleOf(topic))
 	if err := checkTitles([]string{title}); err != nil {
 		return draft{}, err
 	}
@@ -97,7 +92,7 @@ func draftDocument(d *corpus.Domain, topic, title string, applied []*corpus.Prin
 	if len(list) > 0 {
 		header += fmt.Sprintf(" Applies %s primarily.", strings.Join(list, ", "))
 	}
-	data.Header = blockQuote(header)
+	data.Header = "> " + source.Wrap(source.OneLine(header), len("> "), "> ")
 	return draft{path.Join(d.Path, topic+".md"), fillTemplate("document.md", data)}, nil
 }
 
@@ -109,8 +104,7 @@ func fillTemplate(name string, data any) []byte {
 	return []byte(strings.TrimRight(b.String(), "\n") + "\n")
 }
 
-// isName reports whether text can name a domain or a document: what an
-// anti-pattern id and a path in prose can hold.
+// isName reports whether a name is valid in an anti-pattern id and in a path in prose.
 func isName(text string) bool {
 	return text != "" && text == parse.Slug(text) && strings.IndexFunc(text, func(r rune) bool {
 		return r != '-' && !unicode.IsDigit(r) && !unicode.IsLower(r)
@@ -130,7 +124,7 @@ func titleOf(name string) string {
 	return strings.Join(words, " ")
 }
 
-// checkTitles refuses what a heading and the cell of a table cannot both hold.
+// checkTitles rejects titles that wouldn't read the same in a heading and in a table cell.
 func checkTitles(titles []string) error {
 	seen := map[string]bool{}
 	for _, t := range titles {
@@ -138,30 +132,13 @@ func checkTitles(titles []string) error {
 		case strings.TrimSpace(t) == "":
 			return fmt.Errorf("a title is empty")
 		case t != strings.TrimSpace(t) || strings.ContainsFunc(t, unicode.IsControl):
-			return fmt.Errorf("the title %q has space around it or a control character in it", t)
+			return fmt.Errorf("the title %q has a leading or trailing space or a control character", t)
 		case strings.ContainsAny(t, "|`*_<>[]\\#"):
-			return fmt.Errorf("the title %q holds a mark of Markdown; titles are plain words", t)
+			return fmt.Errorf("the title %q contains Markdown syntax; use plain text", t)
 		case seen[strings.ToLower(t)]:
 			return fmt.Errorf("the title %q is given twice", t)
 		}
 		seen[strings.ToLower(t)] = true
 	}
 	return nil
-}
-
-// quoteWidth is the width, in characters, at which a header is wrapped.
-const quoteWidth = 76
-
-// blockQuote wraps a text as a block quote.
-func blockQuote(text string) string {
-	var b strings.Builder
-	line := ">"
-	for _, word := range strings.Fields(text) {
-		if len([]rune(line))+1+len([]rune(word)) > quoteWidth && line != ">" {
-			b.WriteString(line + "\n")
-			line = ">"
-		}
-		line += " " + word
-	}
-	return b.String() + line
 }

@@ -8,6 +8,7 @@ import (
 
 	"atelier/internal/config"
 	"atelier/internal/corpus"
+	"atelier/internal/source"
 )
 
 func treeOf(files []draft) fstest.MapFS {
@@ -56,8 +57,8 @@ func TestDraftedHeaderIsReadBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, line := range strings.Split(string(document.content), "\n") {
-		if strings.HasPrefix(line, ">") && len([]rune(line)) > quoteWidth {
-			t.Errorf("a line of the header is longer than %d: %s", quoteWidth, line)
+		if strings.HasPrefix(line, ">") && len([]rune(line)) > source.LineWidth {
+			t.Errorf("a line of the header is longer than %d: %s", source.LineWidth, line)
 		}
 	}
 	c, err = corpus.Load(context.Background(), treeOf(append(files, document)), config.Default())

@@ -1,7 +1,11 @@
 package main
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -11,12 +15,10 @@ import (
 	"atelier/internal/source"
 )
 
-// exitOne is the annotation of a command that says when its exit code is 1. A
-// command without it never ends so.
+// exitOne is the annotation that says when a command exits with 1, if it ever does.
 const exitOne = "exit 1"
 
-// exitZero is the annotation of a command whose normal end is an interruption:
-// what its exit code 0 means.
+// exitZero is the annotation that explains exit code 0 of a command that runs until it is interrupted.
 const exitZero = "exit 0"
 
 // noCorpus is the annotation of a command that reads no corpus.
@@ -27,6 +29,9 @@ const noCorpus = "no corpus"
 // takes.
 func finish(c *cobra.Command) {
 	c.Long = strings.TrimSpace(c.Short + ".\n\n" + strings.TrimSpace(c.Long))
+	if c.RunE == nil { // a group of commands
+		c.Args, c.RunE = cobra.NoArgs, func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
+	}
 	if args := c.Args; args != nil {
 		c.Args = func(cmd *cobra.Command, given []string) error {
 			if args(cmd, given) == nil {
@@ -51,7 +56,7 @@ func useHelp(root *cobra.Command) {
 	})
 }
 
-// exitCodes is the part of a command's help that lists them.
+// exitCodes returns the last section of a command's help.
 func exitCodes(c *cobra.Command) string {
 	var b strings.Builder
 	line := func(code int, meaning string) { fmt.Fprintf(&b, "\n  %-3d  %s", code, meaning) }
@@ -80,7 +85,7 @@ func exitCodes(c *cobra.Command) string {
 	return b.String()
 }
 
-// newHelp is the help command. Cobra's own takes any name for a success.
+// newHelp replaces cobra's help command, which succeeds even for an unknown name.
 func newHelp() *cobra.Command {
 	return &cobra.Command{
 		Use: "help [COMMAND]", Short: "Print the help of a command",
@@ -96,8 +101,7 @@ func newHelp() *cobra.Command {
 	}
 }
 
-// finishCompletion lets cobra's command for completion scripts say what it does
-// in our words, and refuse what is no shell.
+// finishCompletion rewords the help of cobra's completion command.
 func finishCompletion(root *cobra.Command) {
 	for _, c := range root.Commands() {
 		if c.Name() != "completion" {
@@ -105,7 +109,6 @@ func finishCompletion(root *cobra.Command) {
 		}
 		c.Short, c.Long = "Print a completion script for your shell", "To see how to load the script, run for example \"atelier completion zsh --help\"."
 		c.Example = "  source <(atelier completion bash)"
-		c.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 		for _, shell := range c.Commands() {
 			_, shell.Long, _ = strings.Cut(shell.Long, "\n\n") // after a sentence that repeats the summary
 			shell.Long = strings.Replace(shell.Long, "If it is not installed already, you can install it via your OS's package manager.",
@@ -123,19 +126,21 @@ func wrongArguments(c *cobra.Command, given []string) error {
 	takes := strings.TrimSuffix(strings.TrimPrefix(c.UseLine(), name), " [flags]")
 	switch {
 	case c.HasSubCommands() && len(given) > 0:
-		var names []string
-		for _, sub := range c.Commands() {
-			names = append(names, sub.Name())
-		}
+		names := source.Map(c.Commands(), (*cobra.Command).Name)
 		return fmt.Errorf("unknown command %q for %q%s (see %s --help)", given[0], name, check.DidYouMean(given[0], names), name)
 	case strings.TrimSpace(takes) == "":
 		return fmt.Errorf("%s takes no arguments, but got %q (see %s --help)", short, given[0], name)
 	}
-	return fmt.Errorf("%s needs%s, but got %s (see %s --help)", short, takes, quoted(given), name)
+	return fmt.Errorf("%s needs%s, but got %s (see %s --help)", short, takes, cmp.Or(strings.Join(source.Map(given, strconv.Quote), " "), "nothing"), name)
 }
 
-// wrongFlag says what is wrong with a flag, and which one may be meant.
+// wrongFlag says what is wrong with a flag, and suggests a similar flag.
 func wrongFlag(c *cobra.Command, err error) error {
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		if _, ok := invalid.GetFlag().Value.(*choice); ok {
+			return invalid.Unwrap()
+		}
+	}
 	message := err.Error()
 	if name, unknown := strings.CutPrefix(message, "unknown flag: --"); unknown {
 		var names []string
@@ -145,14 +150,30 @@ func wrongFlag(c *cobra.Command, err error) error {
 	return fmt.Errorf("%s (see %s --help)", message, c.CommandPath())
 }
 
-// quoted are the arguments as one text, "nothing" where there are none.
-func quoted(args []string) string {
-	if len(args) == 0 {
-		return "nothing"
+// A choice is the value of a flag that accepts only certain words.
+type choice struct {
+	flag    string
+	value   *string
+	allowed []string
+}
+
+// choiceVar defines such a flag, and adds the allowed words to its help.
+func choiceVar(flags *pflag.FlagSet, value *string, name, initial, usage string, allowed ...string) {
+	*value = initial
+	flags.Var(&choice{"--" + name, value, allowed}, name, usage+": "+source.List(allowed, "or"))
+}
+
+func (c *choice) String() string { return *c.value }
+func (c *choice) Type() string   { return "string" }
+
+func (c *choice) Set(value string) error {
+	*c.value = value
+	return oneOf(c.flag, value, c.allowed)
+}
+
+func oneOf(what, value string, allowed []string) error {
+	if slices.Contains(allowed, value) {
+		return nil
 	}
-	out := make([]string, len(args))
-	for i, arg := range args {
-		out[i] = fmt.Sprintf("%q", arg)
-	}
-	return strings.Join(out, " ")
+	return fmt.Errorf("%s must be %s, not %q%s", what, source.List(allowed, "or"), value, check.DidYouMean(value, allowed))
 }

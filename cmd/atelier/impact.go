@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/review"
+	"atelier/internal/source"
 )
 
 func newImpact(a *app) *cobra.Command {
@@ -29,36 +31,31 @@ list shows what depended on it.`,
   atelier impact C3
   atelier impact domains/messaging/queues.md --format json
   atelier impact --since main`,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if format != "text" && format != "json" {
-				return fmt.Errorf("--format must be text or json, not %q", format)
-			}
+		PreRunE: func(cmd *cobra.Command, args []string) error {
 			switch named, revision := len(args) > 0, cmd.Flags().Changed("since"); {
 			case named && revision:
-				return fmt.Errorf("use either NAME or --since REV, not both (see atelier impact --help)")
-			case revision:
-				return a.impactSince(cmd.Context(), since, format)
-			case named:
-				return a.impactOf(cmd.Context(), strings.Join(args, " "), format)
+				return errors.New("use either NAME or --since REV, not both (see atelier impact --help)")
+			case !named && !revision:
+				return errors.New("the name is missing: add one, such as messaging P6, or use --since REV (see atelier impact --help)")
 			}
-			return fmt.Errorf("the name is missing: add one, such as messaging P6, or use --since REV (see atelier impact --help)")
+			return nil
 		},
+		RunE: withCorpus(a.open, func(ctx context.Context, o *opened, args []string) error {
+			if len(args) == 0 {
+				return a.impactSince(ctx, o, since, format)
+			}
+			return a.impactOf(o, strings.Join(args, " "), format)
+		}),
 	}
-	c.Flags().StringVar(&format, "format", "text", "output `FORMAT`: text or json")
+	choiceVar(c.Flags(), &format, "format", "text", "output `FORMAT`", "text", "json")
 	c.Flags().StringVar(&since, "since", "", "show this for everything that changed since the merge base with `REV`")
 	return c
 }
 
-func (a *app) impactOf(ctx context.Context, name, format string) error {
-	o, err := a.open(ctx)
-	if err != nil {
-		return err
-	}
-	defer o.close()
+func (a *app) impactOf(o *opened, name, format string) error {
 	named, err := o.corpus.Lookup(name)
 	if named == (corpus.Named{}) {
-		// A path may also be one from the current folder, which tells documents of
-		// the same end apart.
+		// The name may also be a path relative to the current folder.
 		if d := o.document(name); d != nil {
 			named.Document, err = d, nil
 		}
@@ -69,15 +66,15 @@ func (a *app) impactOf(ctx context.Context, name, format string) error {
 	if named == (corpus.Named{}) {
 		return fmt.Errorf("nothing in the corpus is named %q%s", name, check.DidYouMean(name, o.corpus.Names()))
 	}
-	return a.printImpacts(format, []*changes.Impact{changes.ImpactOf(o.corpus, changes.Target(named), review.Items(o.corpus))})
+	return a.printImpacts(format, impactsIn(o.corpus, changes.Target(named)))
 }
 
-func (a *app) impactSince(ctx context.Context, rev, format string) error {
-	o, err := a.open(ctx)
-	if err != nil {
-		return err
-	}
-	defer o.close()
+func impactsIn(c *corpus.Corpus, targets ...changes.Target) []*changes.Impact {
+	items := review.Items(c)
+	return source.Map(targets, func(t changes.Target) *changes.Impact { return changes.ImpactOf(c, t, items) })
+}
+
+func (a *app) impactSince(ctx context.Context, o *opened, rev, format string) error {
 	before, err := o.corpusSince(ctx, rev)
 	if err != nil {
 		return err
@@ -86,17 +83,7 @@ func (a *app) impactSince(ctx context.Context, rev, format string) error {
 		return noDocumentsAt(rev)
 	}
 	now, gone := changes.Compare(before, o.corpus).Targets()
-	var impacts []*changes.Impact
-	items := review.Items(o.corpus)
-	for _, t := range now {
-		impacts = append(impacts, changes.ImpactOf(o.corpus, t, items))
-	}
-	if len(gone) > 0 {
-		items = review.Items(before)
-	}
-	for _, t := range gone {
-		impacts = append(impacts, changes.ImpactOf(before, t, items))
-	}
+	impacts := append(impactsIn(o.corpus, now...), impactsIn(before, gone...)...)
 	if len(impacts) == 0 {
 		a.note("nothing changed in meaning since %s", rev)
 	}
@@ -104,9 +91,5 @@ func (a *app) impactSince(ctx context.Context, rev, format string) error {
 }
 
 func (a *app) printImpacts(format string, impacts []*changes.Impact) error {
-	color, err := a.useColor(a.env.stdoutTTY)
-	if err != nil {
-		return err
-	}
-	return a.env.out.print(format, func(w io.Writer) error { return changes.WriteImpacts(w, format, impacts, color) })
+	return a.env.out.print(format, func(w io.Writer) error { return changes.WriteImpacts(w, format, impacts, a.useColor()) })
 }

@@ -12,16 +12,15 @@ import (
 	"atelier/internal/corpus"
 )
 
-// spareName is the name of a spare file for a file: with a random mark while it is
-// written, then with the fingerprints of the old and the new content.
+// spareName names the spare file for a file. The mark is random while the spare file is
+// being written. After that, it is the fingerprints of the old and the new content.
 func spareName(name string, mark []byte) string {
 	return "." + name + "." + hex.EncodeToString(mark) + ".atelier"
 }
 
 var spareNames = regexp.MustCompile(`^\.(.+)\.([0-9a-f]{16})([0-9a-f]{16})?\.atelier$`)
 
-// removeLeftovers removes the spare files of commands that were killed from the
-// corpus.
+// removeLeftovers removes the spare files that killed commands left in the corpus.
 func (a *app) removeLeftovers(o *opened) {
 	folders := map[string]bool{}
 	_ = fs.WalkDir(o.root.FS(), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -40,12 +39,11 @@ func (a *app) removeLeftovers(o *opened) {
 	}
 }
 
-// removeLeftovers removes the spare files of commands that were killed from one
-// folder. A command that still runs has locked the folder.
+// removeLeftovers does the same for one folder. A running command has a lock on its folder.
 func removeLeftovers(root *os.Root, name string, warn func(string, ...any)) {
 	f, err := openFolder(root, name)
 	if err != nil {
-		return // whoever writes there says why
+		return // a write to this folder reports the error
 	}
 	defer f.close()
 	entries, _ := fs.ReadDir(f.FS(), ".")
@@ -67,7 +65,7 @@ func abandoned(e fs.DirEntry) bool {
 	return err == nil && time.Since(info.ModTime()) > time.Hour
 }
 
-// recover ends what a command that was killed has begun. old and new are the
+// recover finishes the work of a killed command. old and new are the
 // fingerprints in the name of its spare file.
 func (r *replacement) recover(old, new string) error {
 	before, _ := hex.DecodeString(old) // the pattern accepts nothing else

@@ -12,8 +12,8 @@ import (
 	"atelier/internal/corpus"
 )
 
-// limit turns PATH arguments into a test of corpus paths. A PATH that no
-// document matches is an error: nothing checked is never green.
+// limit turns PATH arguments into a filter for corpus paths. A PATH that matches no
+// document is an error, because a run that checks nothing must not pass.
 func (o *opened) limit(args []string) (func(string) bool, error) {
 	if len(args) == 0 {
 		return func(string) bool { return true }, nil
@@ -21,7 +21,7 @@ func (o *opened) limit(args []string) (func(string) bool, error) {
 	var prefixes []string
 	for _, arg := range args {
 		if arg == "" {
-			return nil, errors.New("an empty PATH names nothing; name a document or folder, or none to report everything")
+			return nil, errors.New("an empty PATH isn't valid; name a document or a folder, or leave PATH out to report everything")
 		}
 		name, err := o.corpusPath(arg)
 		if err != nil {
@@ -39,8 +39,7 @@ func (o *opened) limit(args []string) (func(string) bool, error) {
 	}, nil
 }
 
-// holds reports whether a document, or the file of the phase, is at or below a
-// path of the corpus.
+// holds reports whether a corpus path is phase.json, a document, or a folder with documents.
 func (o *opened) holds(name string) bool {
 	if name == "." || o.corpus.State != nil && o.corpus.State.Path == name {
 		return true
@@ -63,13 +62,7 @@ func repositoryPrefix(folder string) string {
 // repositoryOf is the top folder of a folder's git repository, and the path from there, ""
 // or ending in a slash. Outside of git, both are empty.
 func repositoryOf(folder string) (top, prefix string) {
-	root, err := filepath.Abs(folder)
-	if err != nil {
-		return "", ""
-	}
-	if real, err := filepath.EvalSymlinks(root); err == nil {
-		root = real
-	}
+	root := realPath(folder)
 	top = upward(root, holdsGit)
 	rel, err := filepath.Rel(top, root)
 	if err != nil || rel == "." {
@@ -78,9 +71,8 @@ func repositoryOf(folder string) (top, prefix string) {
 	return top, filepath.ToSlash(rel) + "/"
 }
 
-// folderFor is the path of the corpus root from the folder of an output file, "" or ending
-// in a slash. What goes to stdout is read in the current folder, or, in a folder of the
-// corpus, at its root.
+// folderFor returns the path from an output file's folder to the corpus root, "" or ending
+// in a slash. For stdout, the path starts at the current folder, unless it would lead upward.
 func (o *opened) folderFor(output string) string {
 	from := "."
 	toFile := output != "" && output != "-"
@@ -94,40 +86,22 @@ func (o *opened) folderFor(output string) string {
 	return filepath.ToSlash(rel) + "/"
 }
 
-// corpusPath is the path below the root of a path that a person typed: from the
-// current folder, or, where there is nothing, from the root.
+// corpusPath converts a path from the command line into a path from the corpus root. The
+// argument is relative to the current folder, or else to the root.
 func (o *opened) corpusPath(arg string) (string, error) {
-	root, err := filepath.Abs(o.dir)
-	if err != nil {
-		return "", err
+	name, inside := below(o.dir, arg)
+	_, notHere := os.Stat(arg)
+	if _, err := os.Stat(filepath.Join(o.dir, arg)); err == nil && filepath.IsLocal(arg) && (notHere != nil || !inside) {
+		name, inside = filepath.ToSlash(arg), true
 	}
-	if real, err := filepath.EvalSymlinks(root); err == nil {
-		root = real
-	}
-	full, err := filepath.Abs(arg)
-	if err != nil {
-		return "", err
-	}
-	if real, err := filepath.EvalSymlinks(full); err == nil {
-		full = real
-	} else if _, err := os.Stat(filepath.Join(root, arg)); err == nil && !filepath.IsAbs(arg) {
-		full = filepath.Join(root, arg)
-	} else if real, err := filepath.EvalSymlinks(filepath.Dir(full)); err == nil {
-		full = filepath.Join(real, filepath.Base(full))
-	}
-	rel, err := filepath.Rel(root, full)
-	if err != nil || rel == ".." || strings.HasPrefix(rel, ".."+string(filepath.Separator)) {
-		if _, statErr := os.Stat(filepath.Join(root, arg)); statErr == nil && filepath.IsLocal(arg) {
-			return path.Clean(filepath.ToSlash(arg)), nil
-		}
+	if !inside {
 		return "", fmt.Errorf("%s is outside of the corpus root %s", arg, o.dir)
 	}
-	return filepath.ToSlash(rel), nil
+	return path.Clean(name), nil
 }
 
-// document finds the document that a person named: by its path from the current
-// folder or from the root, with or without its ending, or by the folder of its
-// domain. It is nil where there is none.
+// document finds a document by its path, with or without .md, or by the folder of its
+// domain. It returns nil if there is no such document.
 func (o *opened) document(arg string) *corpus.Document {
 	names := []string{path.Clean(filepath.ToSlash(arg))}
 	if name, err := o.corpusPath(arg); err == nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,9 +17,8 @@ import (
 	"atelier/site"
 )
 
-// findRoot is the folder of the corpus: the one of -C, or the nearest one upward that is
-// the root of a corpus. Without any it is the top folder of the git repository, or else
-// the current folder.
+// findRoot returns the folder of -C. The fallbacks are the nearest corpus root above the
+// current folder, the top of the git repository, and the current folder.
 func (a *app) findRoot() (string, error) {
 	if a.root != "" {
 		return a.root, nil
@@ -27,16 +27,10 @@ func (a *app) findRoot() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if dir := upward(start, isCorpus); dir != "" {
-		return dir, nil
-	}
-	if dir := upward(start, holdsGit); dir != "" {
-		return dir, nil
-	}
-	return start, nil
+	return cmp.Or(upward(start, isCorpus), upward(start, holdsGit), start), nil
 }
 
-// upward is the nearest folder, from one upward, of which something is true, or "".
+// upward returns the first folder that passes a test, from dir upward, or "".
 func upward(dir string, is func(dir string) bool) string {
 	for ; ; dir = filepath.Dir(dir) {
 		if is(dir) {
@@ -87,8 +81,8 @@ func (a *app) configOf(ctx context.Context, dir string, root *os.Root) (*config.
 	return cfg, nil
 }
 
-// filesOf are the files of a folder that git does not ignore. Where git cannot tell, they
-// are those outside of hidden folders and of dependencies.
+// filesOf returns the files in a folder that git doesn't ignore. Without git, it skips
+// hidden folders and dependencies.
 func filesOf(ctx context.Context, dir string, root *os.Root) ([]string, error) {
 	if repository, err := git.Open(ctx, dir); err == nil {
 		if files, err := repository.Files(ctx); err == nil {
@@ -97,13 +91,12 @@ func filesOf(ctx context.Context, dir string, root *os.Root) ([]string, error) {
 	}
 	files, err := walkFiles(ctx, root.FS(), mostEntries)
 	if errors.Is(err, errTooMany) {
-		return nil, fmt.Errorf("%s has more than %d files and is in no git repository: name the folder of your documents with -C", dir, mostEntries)
+		return nil, fmt.Errorf("%s has more than %d files and isn't in a git repository; name the folder of your documents with -C", dir, mostEntries)
 	}
 	return files, err
 }
 
-// mostEntries is the number of files and folders that a project has at most. A home
-// folder may have millions.
+// mostEntries limits the search for files, because a home folder may contain millions.
 const mostEntries = 50_000
 
 var errTooMany = errors.New("too many files")
@@ -120,7 +113,7 @@ func walkFiles(ctx context.Context, fsys fs.FS, most int) ([]string, error) {
 		case seen > most:
 			return errTooMany
 		case err != nil:
-			return nil // a folder that cannot be read is no reason to check nothing
+			return nil // check the readable folders anyway
 		case !entry.IsDir():
 			files = append(files, name)
 		case name != "." && corpus.Skips(plain, name):
@@ -131,8 +124,7 @@ func walkFiles(ctx context.Context, fsys fs.FS, most int) ([]string, error) {
 	return files, err
 }
 
-// corporaBelow are the folders below one that are corpora of their own, by the names of
-// its files.
+// corporaBelow returns the subfolders that are separate corpora.
 func corporaBelow(dir string, files []string) []string {
 	var out []string
 	seen := map[string]bool{".": true}
@@ -157,8 +149,7 @@ func corporaBelow(dir string, files []string) []string {
 	return out
 }
 
-// explainPlain says, once, that a folder is read as plain Markdown, and what to do for
-// more.
+// explainPlain tells the user once that the folder is read as plain Markdown.
 func (a *app) explainPlain(dir string, cfg *config.Config) {
 	if cfg.Plain && (cfg.File == "" || len(cfg.Corpora) > 0) {
 		a.plainOnce.Do(func() {
@@ -179,7 +170,7 @@ func nextStep(dir string, cfg *config.Config) string {
 	return "To write down your own principles, run atelier init"
 }
 
-// fromHere is the path of a folder of the root from the current folder.
+// fromHere converts a path from the root into a path from the current folder.
 func fromHere(dir, folder string) string {
 	full := filepath.Join(dir, filepath.FromSlash(folder))
 	if here, err := os.Getwd(); err == nil && filepath.IsAbs(full) {
@@ -190,7 +181,7 @@ func fromHere(dir, folder string) string {
 	return full
 }
 
-// openPrinciples is like open, for what makes no sense without principles.
+// openPrinciples is like open, for commands that need principles.
 func (a *app) openPrinciples(ctx context.Context) (*opened, error) {
 	o, err := a.load(ctx, new(corpus.Loader))
 	if err == nil && len(o.corpus.Domains) == 0 {
@@ -199,7 +190,7 @@ func (a *app) openPrinciples(ctx context.Context) (*opened, error) {
 	return o, err
 }
 
-// openCorpus is like open, for what writes files of a corpus.
+// openCorpus is like open, for commands that write corpus files.
 func (a *app) openCorpus(ctx context.Context) (*opened, error) {
 	o, err := a.load(ctx, new(corpus.Loader))
 	if err != nil {
@@ -208,7 +199,7 @@ func (a *app) openCorpus(ctx context.Context) (*opened, error) {
 	return o.withoutCorpus()
 }
 
-// withoutCorpus is an error if what was opened is plain Markdown.
+// withoutCorpus returns an error if the folder has only plain Markdown.
 func (o *opened) withoutCorpus() (*opened, error) {
 	if !o.corpus.Config.Plain {
 		return o, nil

@@ -77,6 +77,7 @@ func TestScripts(t *testing.T) {
 			},
 		},
 		UpdateScripts:       os.Getenv("ATELIER_UPDATE_SCRIPTS") != "",
+		ContinueOnError:     os.Getenv("ATELIER_UPDATE_SCRIPTS") != "",
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 	})

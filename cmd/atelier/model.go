@@ -1,11 +1,9 @@
 package main
 
 import (
-	"io"
+	"context"
 
 	"github.com/spf13/cobra"
-
-	"atelier/internal/source"
 )
 
 func newModel(a *app) *cobra.Command {
@@ -17,13 +15,6 @@ also has every reference with its target.`,
 		Example: `  atelier model
   atelier model | jq '.references[] | select(.status == "dangling")'`,
 		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			o, err := a.open(cmd.Context())
-			if err != nil {
-				return err
-			}
-			defer o.close()
-			return a.env.out.print("json", func(w io.Writer) error { return source.WriteJSON(w, o.corpus.Model()) })
-		},
+		RunE: withCorpus(a.open, func(_ context.Context, o *opened, _ []string) error { return a.printJSON(o.corpus.Model()) }),
 	}
 }

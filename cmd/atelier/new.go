@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,11 +48,9 @@ With --ci, init writes only a file that runs "atelier check" in CI.`,
 				a.root = dir
 				return a.createCI(ci)
 			}
-			if dir == "" {
-				dir = "."
-			}
+			dir = cmp.Or(dir, ".")
 			if err := os.MkdirAll(dir, 0o755); err != nil {
-				return fmt.Errorf("cannot make the folder %s: %w", dir, err)
+				return fmt.Errorf("cannot create the folder %s: %w", dir, reason(err))
 			}
 			root, err := os.OpenRoot(dir)
 			if err != nil {
@@ -67,13 +66,13 @@ With --ci, init writes only a file that runs "atelier check" in CI.`,
 				return err
 			}
 			if unread == nil && before.Plain && before.Lists(".") {
-				a.note(`from now on atelier reads only the corpus; to check all other Markdown files here too, write collections: ["**/*.md"] into %s`, path.Join(filepath.ToSlash(dir), config.FileName))
+				a.note(`from now on atelier reads only the corpus; to keep checking all other Markdown files, add collections: ["**/*.md"] to %s`, path.Join(filepath.ToSlash(dir), config.FileName))
 			}
 			a.note(`next: atelier new domain NAME "A Principle as a Title"%s`, at(dir))
 			return nil
 		},
 	}
-	c.Flags().StringVar(&ci, "ci", "", "`SERVICE` that runs the check: github or gitlab")
+	choiceVar(c.Flags(), &ci, "ci", "", "`SERVICE` that runs the check", "github", "gitlab")
 	return c
 }
 
@@ -85,8 +84,6 @@ func newNew(a *app) *cobra.Command {
 is left to write, run "atelier check".`,
 		Example: `  atelier new domain payments "Charges are Idempotent" "Refunds are Traceable"
   atelier new document payments/refunds --applies P2`,
-		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	c.AddCommand(newNewDomain(a), newNewDocument(a))
 	return c
@@ -103,29 +100,24 @@ languages/elixir.`,
 		Example: `  atelier new domain payments "Charges are Idempotent" "Refunds are Traceable"
   atelier new domain languages/elixir --title Elixir "Processes Crash Alone"`,
 		Args: cobra.MinimumNArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			o, err := a.openCorpus(cmd.Context())
-			if err != nil {
-				return err
-			}
-			defer o.close()
+		RunE: withCorpus(a.openCorpus, func(ctx context.Context, o *opened, args []string) error {
 			folder := path.Clean(args[0])
 			if !strings.Contains(folder, "/") {
 				folder = path.Join(o.firstCollection(), folder)
 			}
 			if d := o.domain(folder); d != nil {
-				return fmt.Errorf("the domain %s already exists; to add a principle, write its heading into %s, and run atelier check", d.Name, d.First.Path)
+				return fmt.Errorf("the domain %s already exists; to add a principle, add its heading to %s and run atelier check", d.Name, d.First.Path)
 			}
 			if ids := o.corpus.Config.IDs; len(ids) > 0 {
-				return fmt.Errorf("this command can't choose an id of your own form; create %s with a heading such as “## %s-001: Title”",
+				return fmt.Errorf("this command doesn't support custom ids; create %s with a heading such as “## %s-001: Title”",
 					o.corpus.Config.PrinciplesOf(folder), ids[0])
 			}
 			file, err := draftDomain(o.corpus.Config, folder, title, args[1:])
 			if err != nil {
 				return err
 			}
-			return a.createListed(cmd.Context(), o, file)
-		},
+			return a.createListed(ctx, o, file)
+		}),
 	}
 	c.Flags().StringVar(&title, "title", "", "`TITLE` of the domain (default: made from the name)")
 	return c
@@ -142,12 +134,7 @@ func newNewDocument(a *app) *cobra.Command {
 the file to the manifest.`,
 		Example: `  atelier new document payments/refunds --applies P2,P1`,
 		Args:    cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			o, err := a.openCorpus(cmd.Context())
-			if err != nil {
-				return err
-			}
-			defer o.close()
+		RunE: withCorpus(a.openCorpus, func(ctx context.Context, o *opened, args []string) error {
 			name, topic := path.Split(strings.TrimSuffix(path.Clean(args[0]), ".md"))
 			name = strings.TrimSuffix(name, "/")
 			if name == "" {
@@ -167,7 +154,7 @@ the file to the manifest.`,
 					return err
 				}
 				if p.Title == "" {
-					return fmt.Errorf("%s has no title yet; write it into %s first", p.ID(), d.First.Path)
+					return fmt.Errorf("%s has no title yet; add one in %s first", p.ID(), d.First.Path)
 				}
 				principles = append(principles, p)
 			}
@@ -175,15 +162,15 @@ the file to the manifest.`,
 			if err != nil {
 				return err
 			}
-			return a.createListed(cmd.Context(), o, file)
-		},
+			return a.createListed(ctx, o, file)
+		}),
 	}
 	c.Flags().StringVar(&title, "title", "", "`TITLE` of the document (default: made from the topic)")
 	c.Flags().StringSliceVar(&applies, "applies", nil, "`PRINCIPLES` that the document applies, such as P2,P1")
 	return c
 }
 
-// at is the flag that a further command needs for a corpus in another folder.
+// at returns the -C flag that a suggested command needs, or "".
 func at(dir string) string {
 	if path.Clean(dir) == "." {
 		return ""
@@ -203,7 +190,7 @@ func (o *opened) firstCollection() string {
 	return base
 }
 
-// domain is the domain of a name or of a folder, or nil.
+// domain finds a domain by its folder or its name, or returns nil.
 func (o *opened) domain(name string) *corpus.Domain {
 	for _, d := range o.corpus.Domains {
 		if d.Path == name {
@@ -216,7 +203,7 @@ func (o *opened) domain(name string) *corpus.Domain {
 // chooseApplied asks for the principles that a new document applies, and lists them.
 func chooseApplied(d *corpus.Domain) error {
 	if len(d.Principles) == 0 {
-		return fmt.Errorf("%s has no principles yet; write the first one into %s", d.Name, d.First.Path)
+		return fmt.Errorf("%s has no principles yet; add the first one to %s", d.Name, d.First.Path)
 	}
 	text := fmt.Sprintf("choose what the document applies, for example --applies %s; the principles of %s are:", d.Principles[0].ID(), d.Name)
 	for _, p := range d.Principles {
@@ -237,18 +224,18 @@ func principleOf(d *corpus.Domain, id string) (*corpus.Principle, error) {
 	return nil, fmt.Errorf("%s has no principle %q%s", d.Name, id, check.DidYouMean(id, names))
 }
 
-// create writes files that must not be there yet, all or none.
+// create writes new files. If one of them exists, it writes nothing.
 func (a *app) create(root *os.Root, files []draft) error {
 	for _, f := range files {
 		if _, err := root.Lstat(f.path); err == nil {
 			return fmt.Errorf("%s already exists; nothing was written", f.path)
 		} else if !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("cannot look for %s: %w; nothing was written", f.path, err)
+			return fmt.Errorf("cannot access %s: %w; nothing was written", f.path, reason(err))
 		}
 	}
 	for _, f := range files {
 		if err := root.MkdirAll(path.Dir(f.path), 0o755); err != nil {
-			return fmt.Errorf("cannot make the folder of %s: %w", f.path, err)
+			return fmt.Errorf("cannot create the folder for %s: %w", f.path, reason(err))
 		}
 		if err := replaceFile(root, f.path, nil, f.content); err != nil {
 			return err
@@ -258,12 +245,12 @@ func (a *app) create(root *os.Root, files []draft) error {
 	return nil
 }
 
-// createListed writes a document of a collection, and its row into the manifest.
+// createListed writes a new document and adds it to the manifest.
 func (a *app) createListed(ctx context.Context, o *opened, file draft) error {
 	cfg := o.corpus.Config
 	belongs := func(glob string) bool { return doublestar.MatchUnvalidated(glob, file.path) }
 	if !slices.ContainsFunc(cfg.Collections, belongs) {
-		return fmt.Errorf("%s belongs to no collection (%s); nothing was written", file.path, strings.Join(cfg.Collections, ", "))
+		return fmt.Errorf("%s isn't in any collection (%s); nothing was written", file.path, strings.Join(cfg.Collections, ", "))
 	}
 	a.removeLeftovers(o)
 	if err := a.create(o.root, []draft{file}); err != nil {
@@ -290,7 +277,7 @@ func (a *app) list(ctx context.Context, o *opened, names []string) error {
 	return nil
 }
 
-// listInManifest writes the row of a new document into the manifest, where there is one.
+// listInManifest adds a new document to the manifest, if there is a manifest.
 func (a *app) listInManifest(o *opened, c *corpus.Corpus, name string) error {
 	d := c.Document(name)
 	if d == nil || d.Row != nil {

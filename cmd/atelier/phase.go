@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"atelier/internal/check"
 	"atelier/internal/git"
 	"atelier/internal/ledger"
 	"atelier/internal/report"
@@ -24,8 +23,6 @@ func newPhase(a *app) *cobra.Command {
 		Short: "Show the roadmap, or check a commit that closes a phase",
 		Example: `  atelier phase status
   atelier phase verify --message .git/COMMIT_EDITMSG`,
-		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	c.AddCommand(newPhaseStatus(a), newPhaseVerify(a))
 	return c
@@ -40,75 +37,39 @@ func newPhaseStatus(a *app) *cobra.Command {
 requirements are met. The last line shows the current phase from phase.json.`,
 		Example: "  atelier phase status\n  atelier phase status --milestone v0.4 --format json",
 		Args:    cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			l, done, err := a.openLedger(cmd.Context())
+		RunE: withCorpus(a.openCorpus, func(_ context.Context, o *opened, _ []string) error {
+			l, err := o.ledger(milestone)
 			if err != nil {
 				return err
 			}
-			defer done()
-			if milestone != "" {
-				if err := onlyMilestone(l, milestone); err != nil {
-					return err
-				}
+			if format == "json" {
+				return a.printJSON(statusModel(l))
 			}
-			switch format {
-			case "text":
-				color, err := a.useColor(a.env.stdoutTTY)
-				if err != nil {
-					return err
-				}
-				_, err = io.WriteString(a.env.stdout, statusText(l, color))
-				return err
-			case "json":
-				return a.env.out.print(format, func(w io.Writer) error { return statusJSON(w, l) })
-			}
-			return fmt.Errorf("--format must be text or json, not %q", format)
-		},
+			return a.print(statusText(l, a.useColor()))
+		}),
 	}
-	c.Flags().StringVar(&format, "format", "text", "output `FORMAT`: text or json")
+	choiceVar(c.Flags(), &format, "format", "text", "output `FORMAT`", "text", "json")
 	c.Flags().StringVar(&milestone, "milestone", "", "show only this `MILESTONE`, such as v0.4")
 	return c
 }
 
-// openLedger reads the ledger of the corpus. A corpus without phases has
-// nothing to say, which is an error.
-func (a *app) openLedger(ctx context.Context) (*ledger.Ledger, func(), error) {
-	o, err := a.openCorpus(ctx)
-	if err != nil {
-		return nil, nil, err
-	}
+// ledger reads the phases of one milestone, or all phases if milestone is empty.
+func (o *opened) ledger(milestone string) (*ledger.Ledger, error) {
 	l := ledger.Read(o.corpus)
 	if len(l.Phases) == 0 {
-		o.close()
-		return nil, nil, fmt.Errorf("no phase found: %s has no table | Phase | Name | Type | Status | Key Deliverables | under a milestone such as v0.4", o.corpus.Config.Roadmap)
+		return nil, fmt.Errorf("no phase found: %s needs a table | Phase | Name | Type | Status | Key Deliverables | under a milestone heading such as v0.4", o.corpus.Config.Roadmap)
 	}
-	return l, o.close, nil
+	if milestone == "" {
+		return l, nil
+	}
+	names := slices.Compact(source.Map(l.Phases, (*ledger.Phase).Version))
+	l.Phases = source.Filter(l.Phases, func(p *ledger.Phase) bool { return p.Version() == milestone })
+	return l, oneOf("--milestone", milestone, names)
 }
 
-// onlyMilestone leaves one milestone in a ledger.
-func onlyMilestone(l *ledger.Ledger, name string) error {
-	var names []string
-	for _, p := range l.Phases {
-		if !slices.Contains(names, p.Version()) {
-			names = append(names, p.Version())
-		}
-	}
-	if !slices.Contains(names, name) {
-		return fmt.Errorf("the roadmap has no milestone %q%s (milestones: %s)", name, check.DidYouMean(name, names), strings.Join(names, ", "))
-	}
-	l.Phases = slices.DeleteFunc(l.Phases, func(p *ledger.Phase) bool { return p.Version() != name })
-	return nil
-}
-
-// statusText is the ledger for people.
-func statusText(l *ledger.Ledger, color bool) string {
+// statusText formats the ledger for a terminal.
+func statusText(l *ledger.Ledger, color source.Color) string {
 	var b strings.Builder
-	paint := func(code, text string) string {
-		if !color {
-			return text
-		}
-		return "\x1b[" + code + "m" + text + "\x1b[0m"
-	}
 	names, tagged, milestone := 0, false, ""
 	for _, p := range l.Phases {
 		names = max(names, len([]rune(p.Name)))
@@ -120,20 +81,21 @@ func statusText(l *ledger.Ledger, color bool) string {
 		}
 		if p.Milestone != milestone {
 			milestone = p.Milestone
-			b.WriteString(paint("1", milestone) + "\n")
+			b.WriteString(color.Paint("1", milestone) + "\n")
 		}
-		s := newPhaseModel(l, p)
 		tag := ""
 		if tagged {
-			tag = fmt.Sprintf("%-8s  ", cmp.Or(s.Tag, "–"))
+			tag = fmt.Sprintf("%-8s  ", cmp.Or(p.Tag, "–"))
 		}
-		fmt.Fprintf(&b, "  %-4s %-*s  %-8s  %s%d of %d deliverables, %d of %d requirements\n", fmt.Sprintf("P%d", s.Phase), names, p.Name, p.Status, tag,
-			len(s.Deliverables)-len(s.missing()), len(s.Deliverables), len(s.Requirements)-len(s.open()), len(s.Requirements))
-		for _, path := range s.missing() {
-			b.WriteString(paint("31", "       missing ") + path + "\n")
+		missing, requirements := p.Missing(), l.RequirementsOf(p)
+		open := source.Filter(requirements, func(r *ledger.Requirement) bool { return !r.Met() })
+		fmt.Fprintf(&b, "  P%-3d %-*s  %-8s  %s%d of %d deliverables, %d of %d requirements\n", p.Place.Phase, names, p.Name, p.Status, tag,
+			len(p.Deliverables)-len(missing), len(p.Deliverables), len(requirements)-len(open), len(requirements))
+		for _, d := range missing {
+			b.WriteString(color.Paint("31", "       missing ") + d.Path + "\n")
 		}
-		for _, r := range s.open() {
-			fmt.Fprintf(&b, "%s %s %s (%s)\n", paint("33", "       open   "), r.ID, r.Title, r.Status)
+		for _, r := range open {
+			fmt.Fprintf(&b, "%s %s %s (%s)\n", color.Paint("33", "       open   "), r.ID, r.Title, r.Status)
 		}
 	}
 	if s := l.State; s != nil && s.Fault == nil {
@@ -148,20 +110,15 @@ func statusText(l *ledger.Ledger, color bool) string {
 
 // phaseModel is a phase in machine output.
 type phaseModel struct {
-	Milestone    string             `json:"milestone"`
-	Phase        int                `json:"phase"`
-	Name         string             `json:"name"`
-	Type         string             `json:"type"`
-	Status       string             `json:"status"`
-	Tag          string             `json:"tag,omitempty"`
-	Line         int                `json:"line"`
-	Deliverables []deliverableModel `json:"deliverables"`
-	Requirements []requirementModel `json:"requirements"`
-}
-
-type deliverableModel struct {
-	Path   string `json:"path"`
-	Exists bool   `json:"exists"`
+	Milestone    string                `json:"milestone"`
+	Phase        int                   `json:"phase"`
+	Name         string                `json:"name"`
+	Type         string                `json:"type"`
+	Status       string                `json:"status"`
+	Tag          string                `json:"tag,omitempty"`
+	Line         int                   `json:"line"`
+	Deliverables []*ledger.Deliverable `json:"deliverables"`
+	Requirements []requirementModel    `json:"requirements"`
 }
 
 type requirementModel struct {
@@ -172,40 +129,16 @@ type requirementModel struct {
 }
 
 func newPhaseModel(l *ledger.Ledger, p *ledger.Phase) phaseModel {
-	m := phaseModel{
+	return phaseModel{
 		Milestone: p.Version(), Phase: p.Place.Phase, Name: p.Name, Type: p.Type, Status: p.Status, Tag: p.Tag,
-		Line: l.Roadmap.File.Line(p.Row.Span.Start), Deliverables: []deliverableModel{}, Requirements: []requirementModel{},
+		Line: l.Roadmap.File.Line(p.Row.Span.Start), Deliverables: append([]*ledger.Deliverable{}, p.Deliverables...),
+		Requirements: source.Map(l.RequirementsOf(p), func(r *ledger.Requirement) requirementModel {
+			return requirementModel{r.ID, r.Title, r.Status, r.Met()}
+		}),
 	}
-	for _, d := range p.Deliverables {
-		m.Deliverables = append(m.Deliverables, deliverableModel{d.Path, d.Exists})
-	}
-	for _, r := range l.RequirementsOf(p) {
-		m.Requirements = append(m.Requirements, requirementModel{r.ID, r.Title, r.Status, r.Met()})
-	}
-	return m
 }
 
-func (m phaseModel) missing() []string {
-	var out []string
-	for _, d := range m.Deliverables {
-		if !d.Exists {
-			out = append(out, d.Path)
-		}
-	}
-	return out
-}
-
-func (m phaseModel) open() []requirementModel {
-	var out []requirementModel
-	for _, r := range m.Requirements {
-		if !r.Covered {
-			out = append(out, r)
-		}
-	}
-	return out
-}
-
-func statusJSON(w io.Writer, l *ledger.Ledger) error {
+func statusModel(l *ledger.Ledger) any {
 	type state struct {
 		Milestone string `json:"milestone"`
 		Phase     int    `json:"phase"`
@@ -223,7 +156,7 @@ func statusJSON(w io.Writer, l *ledger.Ledger) error {
 	if s := l.State; s != nil && s.Fault == nil {
 		out.State = &state{s.Milestone, s.Phase, s.Stage, s.Tag}
 	}
-	return source.WriteJSON(w, out)
+	return out
 }
 
 func newPhaseVerify(a *app) *cobra.Command {
@@ -264,11 +197,15 @@ func (a *app) verifyPhase(ctx context.Context, name string, given bool) error {
 		a.note("the message closes no phase: it has no ---ci--- block")
 		return nil
 	}
-	l, done, err := a.openLedger(ctx)
+	o, err := a.openCorpus(ctx)
 	if err != nil {
 		return err
 	}
-	defer done()
+	defer o.close()
+	l, err := o.ledger("")
+	if err != nil {
+		return err
+	}
 	switch s := l.State; {
 	case s == nil:
 		return fmt.Errorf("cannot check the block: there is no readable %s with the current phase", l.Corpus.Config.Phase)
@@ -277,10 +214,10 @@ func (a *app) verifyPhase(ctx context.Context, name string, given bool) error {
 	}
 	phase, want := l.Closing(block)
 	text := report.UnifiedDiff(file.Path, block.String(), want.String())
-	for _, path := range newPhaseModel(l, phase).missing() {
-		text += fmt.Sprintf("%s doesn't exist, but it is a deliverable of %s\n", path, phase.ID)
+	for _, d := range phase.Missing() {
+		text += fmt.Sprintf("%s doesn't exist, but it is a deliverable of %s\n", d.Path, phase.ID)
 	}
-	if _, err := io.WriteString(a.env.stdout, text); err != nil {
+	if err := a.print(text); err != nil {
 		return err
 	}
 	if text != "" {
@@ -290,11 +227,10 @@ func (a *app) verifyPhase(ctx context.Context, name string, given bool) error {
 	return nil
 }
 
-// maxMessage bounds what is read of a commit message, in bytes.
+// maxMessage limits the size of a commit message, in bytes.
 const maxMessage = 16 << 20
 
-// readMessage reads a commit message: from a file, from standard input, or that
-// of HEAD.
+// readMessage reads a commit message from a file, from stdin, or from HEAD.
 func (a *app) readMessage(ctx context.Context, name string, given bool) (*source.File, error) {
 	if !given {
 		dir, err := a.findRoot()
@@ -303,13 +239,10 @@ func (a *app) readMessage(ctx context.Context, name string, given bool) (*source
 		}
 		repository, err := git.Open(ctx, dir)
 		if err != nil {
-			return nil, fmt.Errorf("without --message the message of HEAD is verified, which needs a git repository and the git program: %w", err)
+			return nil, fmt.Errorf("without --message, this command reads the message of HEAD, which needs a git repository and the git program: %w", err)
 		}
 		data, err := repository.Message(ctx, "HEAD")
-		if err != nil {
-			return nil, err
-		}
-		return source.NewFile("HEAD", data), nil
+		return source.NewFile("HEAD", data), err
 	}
 	in, shown := a.env.stdin, "message"
 	if name != "-" {

@@ -8,14 +8,13 @@ import (
 	"time"
 )
 
-// A job says how far it is ten times a second, once it has taken half a second.
+// Progress appears after half a second, and is updated ten times per second.
 const (
 	tick       = 100 * time.Millisecond
 	quietTicks = 5
 )
 
-// progress shows how far a job is, on one line of a terminal that it clears at
-// the end.
+// progress shows the state of a job on one terminal line, and clears the line at the end.
 type progress struct {
 	w       io.Writer
 	step    atomic.Pointer[step]
@@ -23,13 +22,13 @@ type progress struct {
 	ended   sync.WaitGroup
 }
 
-// A step is one part of a job, with its parts counted where there are several.
+// A step is one part of a job. It can count pages.
 type step struct {
 	name        string
 	done, total atomic.Int64
 }
 
-// startProgress shows the state at every tick but the first ones.
+// startProgress shows the state at every tick after the quiet ticks.
 func startProgress(w io.Writer, ticks <-chan time.Time) *progress {
 	p := &progress{w: w, stopped: make(chan struct{})}
 	p.ended.Go(func() {
@@ -69,7 +68,7 @@ func (p *progress) begin(name string) {
 	}
 }
 
-// count notes how much of the step is done; goroutines may overtake each other.
+// count records how much of the step is done. Calls may arrive out of order.
 func (p *progress) count(done, total int) {
 	s := p.step.Load()
 	s.total.Store(int64(total))
@@ -87,8 +86,8 @@ func (p *progress) stop() {
 	p.ended.Wait()
 }
 
-// showProgress starts the progress of a job where stderr is a terminal that
-// wants it, and is nil elsewhere. The function stop may be called more than once.
+// showProgress starts to show progress if stderr is a terminal and --quiet is off.
+// Otherwise p is nil. You can call stop more than once.
 func (a *app) showProgress() (p *progress, stop func()) {
 	if !a.env.stderrTTY || a.quiet {
 		return nil, func() {}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
@@ -16,8 +17,7 @@ import (
 	"atelier/site"
 )
 
-// errChanged is the reason why a file isn't written: it has another content than
-// the one that the new text was made from.
+// errChanged means that a file wasn't written because it changed after it was read.
 var errChanged = errors.New("it changed while atelier was running, and nothing was written to it; run the command again")
 
 // beforeExchange is called right before a file is replaced. Tests save the file there.
@@ -47,7 +47,7 @@ func replaceFile(root *os.Root, name string, old, content []byte) error {
 	return nil
 }
 
-// A replacement is a file that gets a new content.
+// A replacement is a file that gets new content.
 type replacement struct {
 	*folder
 	name     string // in the folder
@@ -100,22 +100,19 @@ func (r *replacement) mode() (fs.FileMode, error) {
 func (r *replacement) write(mode fs.FileMode) error {
 	file, err := r.OpenFile(r.spare, os.O_CREATE|os.O_EXCL|os.O_WRONLY, mode)
 	if err != nil {
-		return fmt.Errorf("no file can be made in its folder: %w", reason(err))
+		return fmt.Errorf("cannot create a file in its folder: %w", reason(err))
 	}
 	_, err = file.Write(r.new)
 	if r.old != nil {
-		_ = file.Chmod(mode) // the umask may have removed some; some file systems have none
+		_ = file.Chmod(mode) // undo the umask, if the file system has permissions
 	}
 	if err == nil {
 		err = file.Sync()
 	}
-	if closeErr := file.Close(); err == nil {
-		err = closeErr
-	}
-	return err
+	return cmp.Or(err, file.Close())
 }
 
-// create gives the spare file the name of the file, unless there is one by now.
+// create renames the spare file, unless someone has created the file in the meantime.
 func (r *replacement) create() error {
 	beforeExchange(r.name)
 	err := r.Link(r.spare, r.name)
@@ -169,9 +166,9 @@ func (r *replacement) compareAndRename() error {
 	return err
 }
 
-// putBack returns a text that a person saved from the spare file to its place, where
-// the text with the fingerprint is now. If the person has saved again since, the
-// newest text stays in place, and the other one gets a name of its own.
+// putBack moves a person's text from the spare file back to the file, which should have the
+// fingerprint ours. If the person has saved again, the newest text stays in the file, and
+// the earlier text is kept under another name.
 func (r *replacement) putBack(ours []byte) error {
 	beforeExchange(r.name)
 	switch err := r.swap(r.spare, r.name); {
@@ -185,7 +182,7 @@ func (r *replacement) putBack(ours []byte) error {
 	if err := r.Rename(r.spare, kept); err != nil {
 		kept = r.spare
 	}
-	return fmt.Errorf("it was saved more than once while atelier was running; it has the newest text, and %s an earlier one: compare the two, then delete that file", kept)
+	return fmt.Errorf("it was saved more than once while atelier was running. It has the newest text, and %s has an earlier version; compare the two, then delete the earlier version", kept)
 }
 
 // isLeft reports whether a file has the content with the fingerprint and nobody is
@@ -207,7 +204,7 @@ func (f *folder) isLeft(name string, print []byte) bool {
 	return err == nil && bytes.Equal(hash.Sum(nil)[:fingerprintSize], print)
 }
 
-// fingerprintSize is the number of bytes of a hash that the name of a spare file has.
+// fingerprintSize is the length in bytes of a hash in the name of a spare file.
 const fingerprintSize = 8
 
 func fingerprint(content []byte) []byte {
@@ -262,7 +259,7 @@ func openFolder(root *os.Root, name string) (*folder, error) {
 		}
 		if time.Since(start) > longestWait {
 			f.close()
-			return nil, errors.New("its folder is locked by another program, probably another atelier command; run the command again when that one has ended")
+			return nil, errors.New("its folder is locked by another program, probably another atelier command; wait for it to finish, then try again")
 		}
 	}
 }
@@ -274,16 +271,16 @@ func (f *folder) close() {
 	_ = f.Root.Close()
 }
 
-// mostLinks bounds a chain of symbolic links, which may go in circles.
+// mostLinks limits a chain of symbolic links, which may be a loop.
 const mostLinks = 40
 
-// followLinks is the path below root that a path leads to, over symbolic links.
+// followLinks resolves the symbolic links of a path within root.
 func followLinks(root *os.Root, name string) (string, error) {
 	at := name
 	for range mostLinks {
 		info, err := root.Lstat(at)
 		if err != nil || info.Mode()&fs.ModeSymlink == 0 {
-			return at, nil // what is missing or unreadable is told by who writes there
+			return at, nil // the write reports a missing or unreadable file
 		}
 		link, err := root.Readlink(at)
 		if err != nil {
@@ -295,5 +292,5 @@ func followLinks(root *os.Root, name string) (string, error) {
 		}
 		at = next
 	}
-	return "", fmt.Errorf("cannot write %s: its symbolic links go in circles", name)
+	return "", fmt.Errorf("cannot write %s: its symbolic links form a loop", name)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -57,14 +58,12 @@ To start, run "atelier check" in a folder with Markdown files.`,
   atelier review export --domain messaging   # print a review checklist`,
 		SilenceUsage: true, SilenceErrors: true,
 		Version: version(),
-		Args:    cobra.NoArgs,
-		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	root.SetVersionTemplate("atelier {{.Version}}\n")
 	flags := root.PersistentFlags()
 	flags.StringVarP(&a.root, "root", "C", "", "use the corpus in `DIR` (default: found from the current folder upward, else the git repository)")
 	flags.StringVar(&a.config, "config", "", "read the settings from `FILE` (default: atelier.yaml in the corpus root)")
-	flags.StringVar(&a.color, "color", "auto", "`WHEN` to use color: auto, always, or never")
+	choiceVar(flags, &a.color, "color", "auto", "`WHEN` to use color", "auto", "always", "never")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "hide summaries and progress")
 	flags.BoolVarP(&a.verbose, "verbose", "v", false, "show which folder and configuration are used")
 	root.SetFlagErrorFunc(wrongFlag)
@@ -93,10 +92,7 @@ func newVersion(a *app) *cobra.Command {
 		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
 		Annotations: map[string]string{noCorpus: ""},
 		Example:     "  atelier version",
-		RunE: func(*cobra.Command, []string) error {
-			_, err := fmt.Fprintln(a.env.stdout, "atelier "+version())
-			return err
-		},
+		RunE:        func(*cobra.Command, []string) error { return a.print("atelier " + version() + "\n") },
 	}
 }
 
@@ -108,6 +104,18 @@ type opened struct {
 }
 
 func (o *opened) close() { _ = o.root.Close() }
+
+// withCorpus returns the RunE function of a command that works on an open corpus.
+func withCorpus(open func(context.Context) (*opened, error), run func(context.Context, *opened, []string) error) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
+		o, err := open(cmd.Context())
+		if err != nil {
+			return err
+		}
+		defer o.close()
+		return run(cmd.Context(), o, args)
+	}
+}
 
 // openRoot opens the corpus root.
 func (a *app) openRoot() (*opened, error) {
@@ -175,7 +183,7 @@ func (a *app) loadWith(ctx context.Context, loader *corpus.Loader, dir string, r
 		}
 		ignored, err := repository.WouldIgnore(ctx, paths)
 		if err != nil {
-			a.warn("atelier also checks links to files that the build of a site generates: %v", err)
+			a.warn("links to files that git ignores may be reported as broken: %v", err)
 		}
 		return ignored
 	}
@@ -184,7 +192,7 @@ func (a *app) loadWith(ctx context.Context, loader *corpus.Loader, dir string, r
 		return nil, fmt.Errorf("no document found in %s: it has no Markdown files that git doesn't ignore. %s", dir, nextStep(dir, cfg))
 	}
 	if errors.Is(err, corpus.ErrNoDocuments) {
-		return nil, fmt.Errorf(`no document found in %s: nothing matches %s. To read all Markdown files, write collections: ["**/*.md"] into %s`,
+		return nil, fmt.Errorf(`no document found in %s: nothing matches %s. To read all Markdown files, add collections: ["**/*.md"] to %s`,
 			dir, strings.Join(cfg.Collections, " or "), config.FileName)
 	}
 	if err != nil {
@@ -199,7 +207,7 @@ func (a *app) loadWith(ctx context.Context, loader *corpus.Loader, dir string, r
 	find := func(path string) (exists, folder bool) { exists, folder, _ = c.Find(path); return exists, folder }
 	paths := c.Paths()
 	if phase := config.Default().Phase; exists(find(phase)) {
-		paths = append(paths, phase) // no document, but what may be meant
+		paths = append(paths, phase) // not a document, but a candidate for "did you mean"
 	}
 	if err := cfg.MissingFiles(find, paths); err != nil {
 		return nil, err
@@ -210,8 +218,7 @@ func (a *app) loadWith(ctx context.Context, loader *corpus.Loader, dir string, r
 	return c, nil
 }
 
-// ignoredByGit lists the files and folders of a folder that git ignores; nothing of
-// them is read or published.
+// ignoredByGit lists the files and folders that git ignores. They are never read or published.
 func (a *app) ignoredByGit(ctx context.Context, dir string) (map[string]bool, error) {
 	repository, err := git.Open(ctx, dir)
 	switch {
@@ -219,7 +226,7 @@ func (a *app) ignoredByGit(ctx context.Context, dir string) (map[string]bool, er
 		return nil, nil
 	case err != nil && a.publishes && !errors.Is(err, git.ErrNoGit):
 		// A pull request can cause this, with a folder that looks like a repository.
-		return nil, fmt.Errorf("git doesn't say which files it ignores, and the site could show them, so nothing was written: %w", err)
+		return nil, fmt.Errorf("nothing was written, because git can't list the files that it ignores, and the site might expose them: %w", err)
 	case err != nil:
 		a.unasked.Do(func() { a.warn("atelier also reads files that git ignores: %v", err) })
 		return nil, nil
@@ -238,14 +245,11 @@ func unknownDomain(c *corpus.Corpus, name string) string {
 	if c.DomainByName(name) != nil {
 		return ""
 	}
-	var names []string
-	for _, d := range c.Domains {
-		names = append(names, d.Name)
-	}
+	names := source.Map(c.Domains, func(d *corpus.Domain) string { return d.Name })
 	return fmt.Sprintf("no domain is named %q%s", name, check.DidYouMean(name, names))
 }
 
-// configurationIn says which configuration is in force.
+// configurationIn names the configuration that is used.
 func (a *app) configurationIn(root *os.Root) string {
 	if a.config != "" {
 		return a.config
@@ -256,8 +260,7 @@ func (a *app) configurationIn(root *os.Root) string {
 	return "the default configuration"
 }
 
-// readConfig reads --config, or the configuration of the root, or gives the
-// default.
+// readConfig reads the file of --config or the root's atelier.yaml, or returns the default.
 func (a *app) readConfig(root *os.Root) (*config.Config, error) {
 	name, read := config.FileName, func() ([]byte, error) {
 		return source.ReadFile(source.RootFS(root), config.FileName, source.LargestFile)
@@ -287,23 +290,21 @@ func (a *app) readConfig(root *os.Root) (*config.Config, error) {
 	return cfg, nil
 }
 
-// useColor decides about colour on a stream.
-func (a *app) useColor(tty bool) (bool, error) {
-	switch a.color {
-	case "always":
-		a.env.color = true
-	case "never":
-		a.env.color = false
-	case "auto":
-		a.env.color = tty && a.env.getenv("NO_COLOR") == "" && a.env.getenv("TERM") != "dumb"
-	default:
-		return false, fmt.Errorf("--color takes auto, always or never, not %q", a.color)
-	}
-	return a.env.color, nil
+// useColor decides whether stdout is in color, and lets color codes pass if it is.
+func (a *app) useColor() source.Color {
+	auto := a.env.stdoutTTY && a.env.getenv("NO_COLOR") == "" && a.env.getenv("TERM") != "dumb"
+	a.env.color = a.color == "always" || a.color == "auto" && auto
+	return source.Color(a.env.color)
 }
 
-// warn writes a line to stderr: something that a summary is not, and that --quiet
-// does not hide.
+// print writes text for people to stdout.
+func (a *app) print(text string) error { return a.env.out.send("text", []byte(text)) }
+
+func (a *app) printJSON(value any) error {
+	return a.env.out.print("json", func(w io.Writer) error { return source.WriteJSON(w, value) })
+}
+
+// warn writes a line to stderr, even with --quiet.
 func (a *app) warn(format string, args ...any) { a.env.err.message(fmt.Sprintf(format, args...)) }
 
 // note writes a line to stderr unless --quiet.

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"regexp"
 	"strings"
 
@@ -23,49 +22,35 @@ func newRules(a *app) *cobra.Command {
 		Example:     "  atelier rules\n  atelier rules --format json",
 		Args:        cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
-			switch format {
-			case "text":
-				return a.listRules()
-			case "json":
+			if format == "json" {
 				return a.encodeRules()
 			}
-			return fmt.Errorf("--format must be text or json, not %q", format)
+			return a.listRules()
 		},
 	}
-	c.Flags().StringVar(&format, "format", "text", "output `FORMAT`: text or json")
+	choiceVar(c.Flags(), &format, "format", "text", "output `FORMAT`", "text", "json")
 	return c
 }
 
 func (a *app) listRules() error {
-	color, err := a.useColor(a.env.stdoutTTY)
-	if err != nil {
-		return err
-	}
 	var b strings.Builder
-	group, width := "", 0
+	width := 0
 	all := rules.All()
 	for _, r := range all {
 		width = max(width, len(r.Name))
 	}
-	for _, r := range all {
-		if r.Group() != group {
-			if group != "" {
-				b.WriteByte('\n')
-			}
-			group = r.Group()
+	for i, r := range all {
+		if i > 0 && r.Group() != all[i-1].Group() {
+			b.WriteByte('\n')
 		}
-		name := fmt.Sprintf("%-*s", width, r.Name)
-		if color {
-			name = "\x1b[1m" + name + "\x1b[0m"
-		}
+		name := a.useColor().Paint("1", fmt.Sprintf("%-*s", width, r.Name))
 		summary := r.Summary
 		if a.env.stdoutTTY {
 			summary = source.Wrap(summary, width+len("  warning  "), strings.Repeat(" ", width+len("  warning  ")))
 		}
 		fmt.Fprintf(&b, "%s  %-7s  %s\n", name, r.Severity, summary)
 	}
-	_, err = fmt.Fprint(a.env.stdout, b.String())
-	return err
+	return a.print(b.String())
 }
 
 func (a *app) encodeRules() error {
@@ -82,7 +67,7 @@ func (a *app) encodeRules() error {
 	for _, r := range rules.All() {
 		out.Rules = append(out.Rules, rule{r.Name, r.Severity.String(), r.Summary, r.Page})
 	}
-	return a.env.out.print("json", func(w io.Writer) error { return source.WriteJSON(w, out) })
+	return a.printJSON(out)
 }
 
 func newExplain(a *app) *cobra.Command {
@@ -105,8 +90,7 @@ document. For the id of a review item, prints its principle.`,
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprint(a.env.stdout, text)
-			return err
+			return a.print(text)
 		},
 	}
 }

@@ -47,19 +47,18 @@ func (a *app) serve(ctx context.Context, addr string, open bool) error {
 	}
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
 	if ctx.Err() != nil {
-		return nil // ended before it began
+		return nil // interrupted
 	}
 	if err != nil {
 		return fmt.Errorf("cannot listen on %s: %w; choose another address with --addr, such as 127.0.0.1:0 for any free port", addr, err)
 	}
 	names, shown := reachedBy(host, listener.Addr().(*net.TCPAddr))
 	a.note("serving %s at %s (press Ctrl-C to stop)", p.dir, shown)
-	if !loopback(listener.Addr()) {
+	if !listener.Addr().(*net.TCPAddr).IP.IsLoopback() {
 		a.note("other machines can read it too")
 	}
 
 	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
 	server := serve.New(p, names...)
 	var running sync.WaitGroup
 	defer waitShortly(&running)
@@ -83,8 +82,8 @@ func (a *app) serve(ctx context.Context, addr string, open bool) error {
 	return nil
 }
 
-// waitShortly waits for what a server still does, but not for a check in its midst:
-// nothing of it writes, and who ends a server wants it to end.
+// waitShortly gives the server's goroutines a moment to end. It's safe not to wait for a
+// long check, because none of them writes files.
 func waitShortly(running *sync.WaitGroup) {
 	done := make(chan struct{})
 	go func() { running.Wait(); close(done) }()
@@ -94,8 +93,8 @@ func waitShortly(running *sync.WaitGroup) {
 	}
 }
 
-// reachedBy are the names, beside those of this machine, by which a server may be
-// asked for, and its address as people open it.
+// reachedBy returns the host names that the server accepts in addition to localhost, and
+// the URL to show to the user.
 func reachedBy(host string, at *net.TCPAddr) (names []string, shown string) {
 	if at.IP.IsUnspecified() {
 		host = "localhost"
@@ -109,13 +108,7 @@ func reachedBy(host string, at *net.TCPAddr) (names []string, shown string) {
 	return append(names, host), "http://" + net.JoinHostPort(host, fmt.Sprint(at.Port)) + "/"
 }
 
-func loopback(at net.Addr) bool {
-	tcp, ok := at.(*net.TCPAddr)
-	return ok && tcp.IP.IsLoopback()
-}
-
-// openBrowser asks the desktop to show an address, and says where it cannot. What
-// it has opened stays when the server ends.
+// openBrowser opens a URL in the default browser, which stays open when the server ends.
 func (a *app) openBrowser(ctx context.Context, url string) {
 	command := map[string][]string{"darwin": {"open"}, "windows": {"rundll32", "url.dll,FileProtocolHandler"}}[runtime.GOOS]
 	if command == nil {
@@ -128,5 +121,5 @@ func (a *app) openBrowser(ctx context.Context, url string) {
 	if !errors.Is(err, exec.ErrNotFound) {
 		err = fmt.Errorf("%s: %w", command[0], err)
 	}
-	a.note("no browser was opened: %v; open %s yourself", err, url)
+	a.note("cannot open a browser: %v; open %s yourself", err, url)
 }

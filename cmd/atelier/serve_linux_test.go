@@ -76,8 +76,8 @@ func TestServeWithoutWatches(t *testing.T) {
 // TestServeOpen holds that a server says where it could not open a browser.
 func TestServeOpen(t *testing.T) {
 	for name, c := range map[string]struct{ script, want string }{
-		"no opener":            {"", `no browser was opened: exec: "xdg-open": executable file not found in $PATH; open http://`},
-		"an opener that fails": {"#!/bin/sh\nexit 3\n", "no browser was opened: xdg-open: exit status 3; open http://"},
+		"no opener":            {"", `cannot open a browser: exec: "xdg-open": executable file not found in $PATH; open http://`},
+		"an opener that fails": {"#!/bin/sh\nexit 3\n", "cannot open a browser: xdg-open: exit status 3; open http://"},
 		"an opener":            {"#!/bin/sh\nexit 0\n", ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -10,19 +10,21 @@ import (
 
 	"atelier/internal/changes"
 	"atelier/internal/check"
+	"atelier/internal/config"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/git"
+	"atelier/site"
 )
 
 // base is the corpus at the merge base with a revision, and the fingerprints of
 // its findings.
 type base struct {
-	corpus *corpus.Corpus // nil where it has no documents
+	corpus *corpus.Corpus // nil if it has no documents
 	known  map[string]bool
 }
 
-// baseOf checks the tree at the merge base whole, with today's configuration.
+// baseOf checks the whole tree at the merge base, with the current configuration.
 func (in *inspection) baseOf(ctx context.Context) (*base, error) {
 	b := &base{known: map[string]bool{}}
 	var err error
@@ -36,8 +38,7 @@ func (in *inspection) baseOf(ctx context.Context) (*base, error) {
 	return b, nil
 }
 
-// has tells the findings of today's corpus that the base has, too. A file that was
-// renamed since has the findings that it had.
+// has reports which findings also exist in the base. A renamed file keeps its findings.
 func (b *base) has(c *corpus.Corpus, found []*diag.Diagnostic) map[*diag.Diagnostic]bool {
 	var renamed map[string]string
 	if b.corpus != nil {
@@ -50,14 +51,7 @@ func (b *base) has(c *corpus.Corpus, found []*diag.Diagnostic) map[*diag.Diagnos
 	return old
 }
 
-// isNew tells the findings of an outcome that the base does not have.
-func (b *base) isNew(c *corpus.Corpus, out check.Outcome) func(i int) bool {
-	old := b.has(c, out.Diagnostics)
-	return func(i int) bool { return !old[out.Diagnostics[i]] }
-}
-
-// repository is the git repository of the corpus. what needs it is said where
-// there is none.
+// repository opens the git repository of the corpus. what names the feature that needs it.
 func (o *opened) repository(ctx context.Context, what string) (*git.Repository, error) {
 	repository, err := git.Open(ctx, o.dir)
 	if err != nil {
@@ -66,8 +60,8 @@ func (o *opened) repository(ctx context.Context, what string) (*git.Repository, 
 	return repository, nil
 }
 
-// loadAt is the corpus as it was at a commit, read with the configuration of
-// today; nil where it had no document yet.
+// loadAt loads the corpus at a commit, with the current configuration. It returns nil if
+// the commit has no documents.
 func (o *opened) loadAt(ctx context.Context, repository *git.Repository, commit string) (*corpus.Corpus, error) {
 	also := []string{o.corpus.Config.Phase, o.corpus.Config.Signoffs()}
 	for _, file := range o.corpus.Patterns {
@@ -101,9 +95,7 @@ func (o *opened) corpusAt(ctx context.Context, rev string) (*corpus.Corpus, erro
 	return c, err
 }
 
-// corpusSince is the corpus as it was at the merge base of HEAD and a revision;
-// nil where it had no document. It fails, rather than to take everything for new,
-// where git, the repository, the revision or the common commit is missing.
+// corpusSince is like loadAt, for the merge base of HEAD and a revision.
 func (o *opened) corpusSince(ctx context.Context, rev string) (*corpus.Corpus, error) {
 	repository, err := o.repository(ctx, "--since")
 	if err != nil {
@@ -118,16 +110,49 @@ func (o *opened) corpusSince(ctx context.Context, rev string) (*corpus.Corpus, e
 
 // noDocumentsAt is the error for a revision without a corpus to compare with.
 func noDocumentsAt(rev string) error {
-	return fmt.Errorf("no document found at %s: the corpus was not there yet, or in another folder", rev)
+	return fmt.Errorf("no document found at %s: the corpus didn't exist yet, or was in another folder", rev)
 }
 
-// noneEmpty refuses flags that are given with an empty value, as by a variable of
-// a script that is not set: the run would be one without them, and do too much.
+// noneEmpty rejects flags with an empty value, which often comes from an unset shell
+// variable. Ignoring such a flag would make the command do more than intended.
 func noneEmpty(cmd *cobra.Command, names ...string) error {
 	for _, name := range names {
 		if f := cmd.Flags().Lookup(name); f.Changed && (f.Value.String() == "" || f.Value.String() == "[]") {
-			return fmt.Errorf("--%s is given without a value (see %s --help)", name, cmd.CommandPath())
+			return fmt.Errorf("--%s needs a value (see %s --help)", name, cmd.CommandPath())
 		}
 	}
 	return nil
+}
+
+// mostWeeks is how far back the page of changes looks.
+const mostWeeks = 12
+
+// readWeeks compares the corpus at the end of each of the last weeks with the week
+// before. All revisions share one loader, so that only changed documents are parsed.
+func readWeeks(ctx context.Context, r *git.Repository, cfg *config.Config) ([]site.Week, error) {
+	commits, err := r.Weeks(ctx, mostWeeks)
+	if err != nil {
+		return nil, err
+	}
+	var loader corpus.Loader
+	var out []site.Week
+	var after *corpus.Corpus
+	for i, c := range commits {
+		tree, err := r.Tree(ctx, c.Commit, cfg.Phase, cfg.Signoffs())
+		if err != nil {
+			return nil, err
+		}
+		before, err := loader.Load(ctx, tree, cfg)
+		if errors.Is(err, corpus.ErrNoDocuments) {
+			break
+		}
+		if err != nil {
+			return nil, err
+		}
+		if i > 0 {
+			out = append(out, site.Week{End: commits[i-1].Time, Changes: changes.Compare(before, after).Changes})
+		}
+		after = before
+	}
+	return out, nil
 }

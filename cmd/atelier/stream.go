@@ -15,10 +15,9 @@ import (
 	"atelier/internal/source"
 )
 
-// A stream is standard output or standard error as people read it. The text of a
-// document can't move the cursor, hide or reorder other text, or command the GitHub
-// runner, which obeys the log of a step. What atelier itself needs passes: line
-// breaks, tabs, and, if color is on, its own color codes.
+// A stream sanitizes stdout or stderr. Text from a document can't move the cursor, hide or
+// reorder other text, or send commands to the GitHub runner. Line breaks, tabs, and
+// atelier's own color codes pass through.
 type stream struct {
 	w io.Writer
 	// color says that atelier writes color codes, once the flags are read.
@@ -63,7 +62,7 @@ func (s *stream) Write(p []byte) (int, error) {
 		}
 		r, size := utf8.DecodeRuneInString(text)
 		lineEnd := r == '\n' || r == '\r' && text[1] == '\n'
-		if harmful(r) && r != '\t' && !lineEnd {
+		if source.Harmful(r) && r != '\t' && !lineEnd {
 			r = utf8.RuneError
 		}
 		if s.line.obeyed(r) && s.runner && (r == '[' || !s.commands) {
@@ -98,18 +97,11 @@ func colorCode(text string) string {
 	return ""
 }
 
-// harmful reports whether a character could move the cursor of a terminal, or
-// reorder the text around it.
-func harmful(r rune) bool {
-	return unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r)
-}
-
 // lineState finds commands to the GitHub runner, which are "::" as the first text of a line
-// and "##[" anywhere in it. The runner compares as people read, so characters
-// without a width don't part them.
+// and "##[" anywhere in it. The runner ignores zero-width characters, so lineState does too.
 type lineState struct {
-	text   bool // something but white space was there
-	colon  bool // and that was one colon
+	text   bool // the line has something other than white space
+	colon  bool // the only text so far is one colon
 	hashes int
 }
 
@@ -133,32 +125,31 @@ func (l *lineState) obeyed(r rune) bool {
 	return found
 }
 
-// print writes output in a format. What programs read keeps its meaning to the last
-// byte.
+// print sends the complete output of an encoder.
 func (s *stream) print(format string, write func(io.Writer) error) error {
-	switch format {
-	case "text", "concise":
-		return write(s)
-	case "github":
-		return write(&stream{w: s.w, runner: s.runner, commands: true, color: new(bool)})
-	}
 	var b bytes.Buffer
 	if err := write(&b); err != nil {
 		return err
 	}
-	content := b.Bytes()
+	return s.send(format, b.Bytes())
+}
+
+// send writes output in a format. Machine-readable output keeps its exact meaning.
+func (s *stream) send(format string, content []byte) error {
+	to := s.w
 	switch {
+	case format == "github":
+		to = &stream{w: s.w, runner: s.runner, commands: true, color: new(bool)}
 	case slices.Contains([]string{"json", "jsonl", "sarif", "gitlab"}, format):
 		content = s.escapeJSON(content)
-	case s.tty: // people read it
-		_, err := s.Write(content)
-		return err
+	case format == "text" || format == "concise" || s.tty:
+		to = s
 	case s.runner && !regular(s.w):
 		if command := runnerCommand.Find(content); command != nil {
-			return fmt.Errorf("the GitHub runner would obey the text %q of this output; write the output to a file", command)
+			return fmt.Errorf("the output contains %q, which the GitHub runner would run as a command; write the output to a file", command)
 		}
 	}
-	_, err := s.w.Write(content)
+	_, err := to.Write(content)
 	return err
 }
 
@@ -178,7 +169,7 @@ var runnerCommand = regexp.MustCompile(`(?m)##\[[A-Za-z-]+[\] ]|(?:^|\r)\s*::[A-
 // escapeJSON writes harmful characters and commands, which only strings can have, as
 // escapes with the same meaning.
 func (s *stream) escapeJSON(content []byte) []byte {
-	harmfulInJSON := func(r rune) bool { return harmful(r) && r != '\n' }
+	harmfulInJSON := func(r rune) bool { return source.Harmful(r) && r != '\n' }
 	if bytes.ContainsFunc(content, harmfulInJSON) {
 		var b bytes.Buffer
 		for _, r := range string(content) {

@@ -7,6 +7,8 @@ import (
 	"io"
 	"strings"
 	"testing"
+
+	"atelier/internal/source"
 )
 
 // TestStream holds what of a text reaches a terminal and a log, in one write and in
@@ -76,7 +78,7 @@ func TestMachineFormats(t *testing.T) {
 	}
 	out, err := print("json", &stream{runner: true})
 	var back string
-	if err != nil || json.Unmarshal([]byte(out), &back) != nil || back != text || strings.Contains(out, "##[") || strings.ContainsFunc(strings.TrimSpace(out), harmful) {
+	if err != nil || json.Unmarshal([]byte(out), &back) != nil || back != text || strings.Contains(out, "##[") || strings.ContainsFunc(strings.TrimSpace(out), source.Harmful) {
 		t.Errorf("json: %q, %v", out, err)
 	}
 	if out, err := print("patch", &stream{}); out != text || err != nil {

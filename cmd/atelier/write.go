@@ -5,9 +5,12 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 
 	"atelier/internal/config"
+	"atelier/internal/corpus"
+	"atelier/site"
 )
 
 // writeOutput writes a file that the command line names, whatever it contains.
@@ -28,21 +31,12 @@ func outputContent(name string) ([]byte, error) {
 	return content, nil
 }
 
-// rewriteOutput writes a file that the command line names. A regular file is
-// replaced as by [replaceFile]; a symbolic link, a pipe or a device is written to
-// and stays what it is.
+// rewriteOutput writes a file from the command line. It uses [replaceFile] for a regular
+// file, and writes through a symbolic link, a pipe, or a device.
 func rewriteOutput(name string, old, content []byte) error {
 	info, err := os.Lstat(name)
 	if err == nil && !info.IsDir() && !info.Mode().IsRegular() {
-		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o644)
-		if err != nil {
-			return fmt.Errorf("cannot write %s: %w", name, reason(err))
-		}
-		_, err = file.Write(content)
-		if closeErr := file.Close(); err == nil {
-			err = closeErr
-		}
-		if err != nil {
+		if err := os.WriteFile(name, content, 0o644); err != nil {
 			return fmt.Errorf("cannot write %s: %w", name, reason(err))
 		}
 		return nil
@@ -59,8 +53,7 @@ func rewriteOutput(name string, old, content []byte) error {
 	return replaceFile(root, filepath.Base(name), old, content)
 }
 
-// outputPlace is an error where a file that the command line names cannot be
-// written, as far as that can be told before there is anything to write.
+// outputPlace checks early whether a file from the command line can be written.
 func outputPlace(name string) error {
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
 		return fmt.Errorf("cannot write %s: it is a folder; name a file", name)
@@ -68,7 +61,7 @@ func outputPlace(name string) error {
 	dir := filepath.Dir(name)
 	switch info, err := os.Stat(dir); {
 	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("cannot write %s: there is no folder %s; make it first", name, dir)
+		return fmt.Errorf("cannot write %s: there is no folder %s; create it first", name, dir)
 	case err != nil:
 		return fmt.Errorf("cannot write %s: %w", name, reason(err))
 	case !info.IsDir():
@@ -77,36 +70,19 @@ func outputPlace(name string) error {
 	return nil
 }
 
-// spares is an error where a file that the command line names to be written is one
-// that the corpus is read from.
+// spares returns an error if an output file would overwrite a file of the corpus.
 func (o *opened) spares(name string) error {
-	root, err := filepath.EvalSymlinks(o.dir)
-	if err != nil {
-		return nil // it was read a moment ago; who writes says what is wrong
+	own, inside := below(o.dir, name)
+	if _, err := os.Stat(name); err != nil || !inside {
+		return nil
 	}
-	file, err := filepath.EvalSymlinks(name)
-	if err != nil {
-		return nil // what is not there cannot be lost
-	}
-	if root, err = filepath.Abs(root); err != nil {
-		return err
-	}
-	if file, err = filepath.Abs(file); err != nil {
-		return err
-	}
-	rel, err := filepath.Rel(root, file)
-	if err != nil {
-		return nil // another volume
-	}
-	own := filepath.ToSlash(rel)
 	if o.corpus.Document(own) != nil || own == config.FileName || own == o.corpus.Config.Phase {
-		return fmt.Errorf("cannot write %s: it is a file of the corpus; name another one", name)
+		return fmt.Errorf("cannot write %s: it is part of the corpus; choose another file", name)
 	}
 	return nil
 }
 
-// reason is what is wrong without the name of the system call and the path, which
-// the sentence around it has already.
+// reason strips the system call and the path from an error, because the caller names the path.
 func reason(err error) error {
 	var pathError *fs.PathError
 	var linkError *os.LinkError
@@ -117,4 +93,66 @@ func reason(err error) error {
 		return linkError.Err
 	}
 	return err
+}
+
+// outputFolder returns the folder for the site: the given folder, or _site in the corpus
+// root. It must not contain the corpus.
+func (o *opened) outputFolder(name string) (string, error) {
+	if name == "" {
+		name = filepath.Join(o.dir, "_site")
+		if _, inside := below(o.dir, name); !inside { // a pull request can contain such a link
+			return "", fmt.Errorf("%s is a symbolic link out of the corpus, so nothing was written: remove it, or name the folder with -o", name)
+		}
+	}
+	if _, holds := below(name, o.dir); holds {
+		return "", fmt.Errorf("%s contains your documents, which a build would delete: choose another folder with -o", name)
+	}
+	return site.Replaceable(name)
+}
+
+// notRead returns an error if the next run would read files of the site as documents.
+func (o *opened) notRead(output string, files []string) error {
+	folder, inside := below(o.dir, output)
+	if !inside || o.corpus.Config.Plain { // there, built sites are left out by their marker
+		return nil
+	}
+	for _, file := range append([]string{""}, files...) {
+		if name := path.Join(folder, file); corpus.Reads(o.corpus.Config, name) {
+			return fmt.Errorf("%s is in the corpus, and %s would be read as a document; use -o to choose a folder outside the corpus, or one whose name starts with _", output, name)
+		}
+	}
+	return nil
+}
+
+// below returns the path from a folder to a file, with slashes. ok is false if the file is
+// outside the folder. Symbolic links are resolved, and the file doesn't have to exist.
+func below(folder, name string) (relative string, ok bool) {
+	top, err := os.Stat(folder)
+	if err != nil {
+		return "", false
+	}
+	for at, rest := realPath(name), ""; ; at, rest = filepath.Dir(at), path.Join(filepath.Base(at), rest) {
+		if info, err := os.Stat(at); err == nil && os.SameFile(top, info) {
+			return rest, true
+		}
+		if at == filepath.Dir(at) {
+			return "", false
+		}
+	}
+}
+
+// realPath returns an absolute path, with symbolic links resolved in the part that exists.
+func realPath(name string) string {
+	name, err := filepath.Abs(name)
+	if err != nil {
+		return name
+	}
+	for at, rest := name, ""; ; at, rest = filepath.Dir(at), filepath.Join(filepath.Base(at), rest) {
+		if real, err := filepath.EvalSymlinks(at); err == nil {
+			return filepath.Join(real, rest)
+		}
+		if at == filepath.Dir(at) {
+			return name
+		}
+	}
 }

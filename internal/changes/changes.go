@@ -1,6 +1,5 @@
-// Package changes says what changed in meaning between two revisions of a corpus
-// (principles, traces, violations, references, anti-patterns; not how text is
-// wrapped), and what depends on a part of it.
+// Package changes compares the meaning of two revisions of a corpus, and finds what
+// depends on a part of a corpus. Line wrapping doesn't count as a change.
 package changes
 
 import (
@@ -14,7 +13,7 @@ import (
 // A Kind says what changed.
 type Kind string
 
-// The kinds of what can change, in the order in which a diff shows them.
+// The kinds of changes.
 const (
 	Document    Kind = "document"
 	Core        Kind = "core"
@@ -25,45 +24,39 @@ const (
 	Reference   Kind = "reference"
 )
 
-// Kinds are all kinds in their order.
-var Kinds = []Kind{Document, Core, Principle, Trace, Violation, AntiPattern, Reference}
+// kinds is the order in which a diff shows the kinds.
+var kinds = []Kind{Document, Core, Principle, Trace, Violation, AntiPattern, Reference}
 
 // An Action says how something changed.
 type Action string
 
-// The actions. Renamed is another path, number or id; retitled another title;
-// reworded other words; moved another document; changed other cores or other
-// principles breached.
+// The actions.
 const (
 	Added    Action = "added"
 	Removed  Action = "removed"
-	Renamed  Action = "renamed"
+	Renamed  Action = "renamed" // a new path, number, or id
 	Retitled Action = "retitled"
-	Moved    Action = "moved"
-	Changed  Action = "changed"
+	Moved    Action = "moved"   // to another document
+	Changed  Action = "changed" // different cores, or different breached principles
 	Reworded Action = "reworded"
 )
 
 var actions = []Action{Added, Removed, Renamed, Retitled, Moved, Changed, Reworded}
 
-// A Change is one difference in meaning. Its JSON form, and that of its parts, is
-// docs/schema/diff.schema.json.
+// A Change is one difference in meaning. docs/schema/diff.schema.json describes its JSON.
 type Change struct {
 	Kind   Kind   `json:"kind"`
 	Action Action `json:"action"`
-	// Name is what changed, by its name in the new revision, or in the old one
-	// where it is removed: "messaging P6", a path, an id; of a violation or
-	// reference the document that it stands in.
+	// Name is the latest name of the item: "messaging P6", a path, or an id. For a
+	// violation or a reference, it is the path of the document.
 	Name string `json:"name"`
-	// Before and After are the two sides; Before is nil for what was added,
-	// After for what was removed.
+	// Before is nil for an added item, and After is nil for a removed item.
 	Before *Side `json:"before,omitempty"`
 	After  *Side `json:"after,omitempty"`
-	// Words is the difference of the two texts, for what is reworded.
+	// Words is the word diff of a reworded item.
 	Words []source.DiffSegment `json:"words,omitempty"`
 
-	// old and now are what the change is about in either revision, empty for
-	// violations and references, and where the revision does not have it.
+	// old and now are the item in each revision. They are empty for violations and references.
 	old, now Target
 }
 
@@ -84,81 +77,71 @@ type Diff struct {
 	reworded map[*corpus.Document]bool
 }
 
-// Compare finds what changed in meaning. What was renamed (a document with the
-// same title or most of the same words, a principle with the same title or
-// statement) is matched first, so that it is one change, and what only follows
-// from a new name is none.
+// Compare finds what changed in meaning. It matches renamed items first, so a rename is
+// one change, however many texts mention the new name.
 func Compare(before, after *corpus.Corpus) *Diff {
-	c := newComparison(before, after)
-	d := c.Diff
-	c.compareDocuments()
-	c.compareCores()
-	c.comparePrinciples()
+	c := &comparison{
+		Diff:      &Diff{Old: before, New: after, reworded: map[*corpus.Document]bool{}},
+		documents: matchDocuments(before, after), patterns: matchAntiPatterns(before, after),
+	}
+	c.principles = c.matchPrinciples()
+	c.rename = c.renames().Replace
+	compareAll(c, c.documents, func(d *corpus.Document) Target { return Target{Document: d} }, c.compareDocument)
+	compareAll(c, newMatch(before.Cores, after.Cores).by((*corpus.Core).ID), func(core *corpus.Core) Target { return Target{Core: core} }, c.compareCore)
+	compareAll(c, c.principles, func(p *corpus.Principle) Target { return Target{Principle: p} }, c.comparePrinciple)
+	compareAll(c, c.patterns, func(a *corpus.AntiPattern) Target { return Target{AntiPattern: a} }, c.compareAntiPattern)
+	for _, d := range c.documents.added {
+		c.reworded[d] = true
+	}
 	c.compareViolations()
-	c.compareAntiPatterns()
-	c.compareReferences()
-	slices.SortStableFunc(d.Changes, compareChanges)
-	return d
+	slices.SortStableFunc(c.Changes, compareChanges)
+	return c.Diff
 }
 
 func compareChanges(a, b *Change) int {
 	sa, sb := a.side(), b.side()
 	return cmp.Or(
-		cmp.Compare(slices.Index(Kinds, a.Kind), slices.Index(Kinds, b.Kind)),
+		cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)),
 		cmp.Compare(sa.Path, sb.Path), cmp.Compare(sa.Line, sb.Line),
 		cmp.Compare(slices.Index(actions, a.Action), slices.Index(actions, b.Action)),
 		cmp.Compare(sa.Text, sb.Text),
 	)
 }
 
-// side is the new side, or the old one of what was removed.
-func (c *Change) side() *Side {
-	if c.After != nil {
-		return c.After
-	}
-	return c.Before
-}
+// side returns the new side, or the old side of a removed item.
+func (c *Change) side() *Side { return cmp.Or(c.After, c.Before) }
 
 // A comparison is the state of one Compare.
 type comparison struct {
 	*Diff
-	// documents, principles and anti-patterns lead from the old revision to the new
-	// one.
-	documents  map[*corpus.Document]*corpus.Document
-	principles map[*corpus.Principle]*corpus.Principle
-	patterns   map[*corpus.AntiPattern]*corpus.AntiPattern
+	documents  *match[corpus.Document]
+	principles *match[corpus.Principle]
+	patterns   *match[corpus.AntiPattern]
 	// rename turns old names in a text into the new ones.
 	rename func(string) string
 }
 
-// newComparison matches what the two revisions have in common.
-func newComparison(before, after *corpus.Corpus) *comparison {
-	c := &comparison{
-		Diff: &Diff{Old: before, New: after, reworded: map[*corpus.Document]bool{}}, documents: map[*corpus.Document]*corpus.Document{},
-		principles: map[*corpus.Principle]*corpus.Principle{}, patterns: map[*corpus.AntiPattern]*corpus.AntiPattern{},
-	}
-	c.matchDocuments()
-	c.matchPrinciples()
-	c.matchAntiPatterns()
-	c.renames()
-	return c
-}
-
 func (c *comparison) add(change *Change) { c.Changes = append(c.Changes, change) }
 
-// removed reports what the new revision does not have.
-func (c *comparison) removed(t Target) {
-	c.add(&Change{Kind: t.kind(), Action: Removed, Name: t.Name(), Before: t.side(source.OneLine(t.title())), old: t})
+// compareAll reports the removed and added items of a match, and compares its pairs.
+func compareAll[T any](c *comparison, m *match[T], target func(*T) Target, compare func(old, now Target)) {
+	for _, t := range source.Map(m.removed, target) {
+		d := t.definition()
+		c.add(&Change{Kind: d.kind, Action: Removed, Name: d.name, Before: d.side(source.OneLine(d.title)), old: t})
+	}
+	for _, t := range source.Map(m.added, target) {
+		d := t.definition()
+		c.add(&Change{Kind: d.kind, Action: Added, Name: d.name, After: d.side(source.OneLine(d.title)), now: t})
+	}
+	for old, now := range m.now {
+		compare(target(old), target(now))
+	}
 }
 
-// added reports what the old revision does not have.
-func (c *comparison) added(t Target) {
-	c.add(&Change{Kind: t.kind(), Action: Added, Name: t.Name(), After: t.side(source.OneLine(t.title())), now: t})
-}
-
-// changed reports how something that both revisions have is told otherwise.
+// changed reports a change to an item that is in both revisions.
 func (c *comparison) changed(action Action, old, now Target, before, after string) {
-	change := &Change{Kind: now.kind(), Action: action, Name: now.Name(), Before: old.side(before), After: now.side(after), old: old, now: now}
+	d := now.definition()
+	change := &Change{Kind: d.kind, Action: action, Name: d.name, Before: old.definition().side(before), After: d.side(after), old: old, now: now}
 	if action == Reworded {
 		change.Words = source.DiffWords(before, after)
 	}
@@ -168,3 +151,31 @@ func (c *comparison) changed(action Action, old, now Target, before, after strin
 func side(d *corpus.Document, span source.Span, text string) *Side {
 	return &Side{Path: d.Path, Line: d.File.Line(span.Start), Text: text}
 }
+
+// A Target is a principle, a core, a register id, an anti-pattern, or a document.
+// Exactly one of its fields is set.
+type Target corpus.Named
+
+// A definition has what all kinds of targets have in common.
+type definition struct {
+	kind        Kind // empty for register ids, which a diff doesn't compare
+	name, title string
+	document    *corpus.Document
+	span        source.Span
+}
+
+func (t Target) definition() definition {
+	switch {
+	case t.Principle != nil:
+		return definition{Principle, t.Principle.Name(), t.Principle.Title, t.Principle.Domain.First, t.Principle.TitleSpan}
+	case t.Core != nil:
+		return definition{Core, t.Core.ID(), t.Core.Title, t.Core.Document, t.Core.TitleSpan}
+	case t.Entry != nil:
+		return definition{"", t.Entry.ID, t.Entry.Title, t.Entry.Register.Document, t.Entry.Mention.Span}
+	case t.AntiPattern != nil:
+		return definition{AntiPattern, t.AntiPattern.ID, t.AntiPattern.Summary, t.AntiPattern.Document, t.AntiPattern.Span}
+	}
+	return definition{Document, t.Document.Path, t.Document.Title, t.Document, t.Document.TitleSpan}
+}
+
+func (d definition) side(text string) *Side { return side(d.document, d.span, text) }

@@ -1,6 +1,8 @@
 package changes
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -9,30 +11,16 @@ import (
 	"atelier/internal/source"
 )
 
-// compareDocuments reports documents that came, went, or have another path or
-// title.
-func (c *comparison) compareDocuments() {
-	known := map[*corpus.Document]bool{}
-	for _, before := range c.Old.Documents {
-		after := c.documents[before]
-		known[after] = true
-		old, now := Target{Document: before}, Target{Document: after}
-		c.reworded[after] = after != nil && !c.same(text(before), text(after))
-		switch {
-		case after == nil:
-			c.removed(old)
-		case before.Path != after.Path:
-			c.changed(Renamed, old, now, before.Title, after.Title)
-		case source.OneLine(before.Title) != source.OneLine(after.Title):
-			c.changed(Retitled, old, now, before.Title, after.Title)
-		}
+func (c *comparison) compareDocument(old, now Target) {
+	before, after := old.Document, now.Document
+	c.reworded[after] = !c.same(text(before), text(after))
+	switch {
+	case before.Path != after.Path:
+		c.changed(Renamed, old, now, before.Title, after.Title)
+	case source.OneLine(before.Title) != source.OneLine(after.Title):
+		c.changed(Retitled, old, now, before.Title, after.Title)
 	}
-	for _, after := range c.New.Documents {
-		if !known[after] {
-			c.added(Target{Document: after})
-			c.reworded[after] = true
-		}
-	}
+	c.compareReferences(before, after)
 }
 
 // text is what a reader sees in a document.
@@ -43,58 +31,23 @@ func (c *comparison) same(before, after string) bool {
 	return before == after || c.rename(before) == after
 }
 
-// compareCores reports the core principles, which are matched by number.
-func (c *comparison) compareCores() {
-	for _, before := range c.Old.Cores {
-		if after := c.New.CoreByNumber(before.Number); after != nil {
-			c.definitions(Target{Core: before}, Target{Core: after}, before.Definition, after.Definition)
-		} else {
-			c.removed(Target{Core: before})
-		}
-	}
-	for _, after := range c.New.Cores {
-		if c.Old.CoreByNumber(after.Number) == nil {
-			c.added(Target{Core: after})
-		}
-	}
+func (c *comparison) compareCore(old, now Target) {
+	c.definitions(old, now, old.Core.Definition, now.Core.Definition)
 }
 
-// comparePrinciples reports principles, and the trace rows of those that both
-// revisions have.
-func (c *comparison) comparePrinciples() {
-	known := map[*corpus.Principle]bool{}
-	for _, domain := range c.Old.Domains {
-		for _, before := range domain.Principles {
-			after := c.principles[before]
-			if after == nil {
-				c.removed(Target{Principle: before})
-				continue
-			}
-			known[after] = true
-			c.definitions(Target{Principle: before}, Target{Principle: after}, before.Definition, after.Definition)
-			c.compareTrace(before, after)
-		}
-	}
-	for _, domain := range c.New.Domains {
-		for _, after := range domain.Principles {
-			if !known[after] {
-				c.added(Target{Principle: after})
-			}
-		}
-	}
+func (c *comparison) comparePrinciple(old, now Target) {
+	c.definitions(old, now, old.Principle.Definition, now.Principle.Definition)
+	c.compareTrace(old.Principle, now.Principle)
 }
 
-// definitions compares two definitions of one rule: its number, its title, and
-// its statement.
+// definitions compares the number, title, and statement of a principle or a core.
 func (c *comparison) definitions(old, now Target, before, after *parse.Definition) {
 	if before.Number != after.Number {
 		c.changed(Renamed, old, now, before.ID+" "+before.Title, after.ID+" "+after.Title)
 	} else if source.OneLine(before.Title) != source.OneLine(after.Title) {
 		c.changed(Retitled, old, now, before.Title, after.Title)
 	}
-	oldDoc, _ := old.place()
-	newDoc, _ := now.place()
-	was, is := oldDoc.StatementText(before), newDoc.StatementText(after)
+	was, is := old.definition().document.StatementText(before), now.definition().document.StatementText(after)
 	if !c.same(was, is) {
 		c.changed(Reworded, old, now, was, is)
 	}
@@ -129,153 +82,204 @@ func (c *comparison) compareTrace(before, after *corpus.Principle) {
 	c.add(change)
 }
 
-// compareViolations compares rows: those with the same words first, within their
-// document, then reworded ones, then rows that moved within their domain.
+// compareViolations matches the rows within each document: first equal rows, then similar
+// rows. A row that is left may have moved to another document of its domain.
 func (c *comparison) compareViolations() {
-	left := map[*corpus.Violation]bool{} // new rows without an old one
-	var gone []*corpus.Violation
-	for _, domain := range c.New.Domains {
-		for _, d := range domain.Documents {
-			for _, v := range d.StatedViolations() {
-				left[v] = true
-			}
+	left := newMatch[corpus.Violation](nil, nil)
+	for _, d := range c.Old.Documents {
+		m := newMatch(violations(d), violations(c.documents.now[d])).by(c.rowText).byWords(c.rowText, alike, nil)
+		for before, after := range m.now {
+			c.compareRow(before, after)
+		}
+		left.removed, left.added = append(left.removed, m.removed...), append(left.added, m.added...)
+	}
+	added := map[*corpus.Document]bool{}
+	for _, d := range c.documents.added {
+		left.added, added[d] = append(left.added, violations(d)...), true
+	}
+	left.by(func(v *corpus.Violation) string {
+		return c.current(v.Document, v.Document.Domain.Path) + "\x00" + c.rowText(v)
+	})
+	for before, after := range left.now {
+		c.add(&Change{Kind: Violation, Action: Moved, Name: after.Document.Path, Before: rowSide(before), After: rowSide(after)})
+	}
+	// The rows of a removed or added document aren't separate changes.
+	for _, v := range left.removed {
+		if c.documents.now[v.Document] != nil {
+			c.add(&Change{Kind: Violation, Action: Removed, Name: v.Document.Path, Before: rowSide(v)})
 		}
 	}
-	for _, domain := range c.Old.Domains {
-		for _, d := range domain.Documents {
-			after := c.documents[d]
-			if after == nil {
-				gone = append(gone, d.StatedViolations()...)
-				continue
-			}
-			gone = append(gone, c.pairRows(d.StatedViolations(), after.StatedViolations(), left)...)
+	for _, v := range left.added {
+		if !added[v.Document] {
+			c.add(&Change{Kind: Violation, Action: Added, Name: v.Document.Path, After: rowSide(v)})
 		}
 	}
-	var came []*corpus.Violation
-	for _, domain := range c.New.Domains {
-		for _, d := range domain.Documents {
-			for _, v := range d.StatedViolations() {
-				if left[v] {
-					came = append(came, v)
-				}
-			}
-		}
-	}
-	c.moveRows(gone, came)
 }
 
-// pairRows matches the rows of one document, those with the same words first, and
-// gives the old ones that are left.
-func (c *comparison) pairRows(before, after []*corpus.Violation, left map[*corpus.Violation]bool) []*corpus.Violation {
-	match := func(old, now *corpus.Violation) {
-		delete(left, now)
-		c.row(old, now)
+// violations returns the rows of a document in a domain. The document may be nil.
+func violations(d *corpus.Document) []*corpus.Violation {
+	if d == nil || d.Domain == nil {
+		return nil
 	}
-	byText := map[string][]*corpus.Violation{}
-	for _, v := range after {
-		byText[source.OneLine(v.Text)] = append(byText[source.OneLine(v.Text)], v)
-	}
-	var gone, came []*corpus.Violation
-	for _, v := range before {
-		renamed := c.rename(v.Text)
-		if same := byText[source.OneLine(renamed)]; len(same) > 0 {
-			byText[source.OneLine(renamed)] = same[1:]
-			match(v, same[0])
-		} else {
-			gone = append(gone, v)
-		}
-	}
-	for _, v := range after {
-		if left[v] {
-			came = append(came, v)
-		}
-	}
-	olds := source.Bags(gone, func(v *corpus.Violation) string { return c.rename(v.Text) })
-	news := source.Bags(came, func(v *corpus.Violation) string { return v.Text })
-	for _, p := range source.MatchSimilar(len(gone), len(came), alike, func(i, j int) float64 { return olds[i].Likeness(news[j]) }) {
-		match(gone[p.Before], came[p.After])
-		gone[p.Before] = nil
-	}
-	return slices.DeleteFunc(gone, func(v *corpus.Violation) bool { return v == nil })
+	return d.StatedViolations()
 }
 
-// row compares two rows of one violation.
-func (c *comparison) row(before, after *corpus.Violation) {
-	old, now := side(before.Document, before.Span, source.OneLine(before.Text)), side(after.Document, after.Span, source.OneLine(after.Text))
+// current returns a text from a document of either revision, with the new revision's names.
+func (c *comparison) current(d *corpus.Document, text string) string {
+	if c.New.Document(d.Path) == d {
+		return text
+	}
+	return c.rename(text)
+}
+
+func (c *comparison) rowText(v *corpus.Violation) string {
+	return source.OneLine(c.current(v.Document, v.Text))
+}
+
+func rowSide(v *corpus.Violation) *Side { return side(v.Document, v.Span, source.OneLine(v.Text)) }
+
+func (c *comparison) compareRow(before, after *corpus.Violation) {
+	old, now := rowSide(before), rowSide(after)
 	if !c.same(old.Text, now.Text) {
 		c.add(&Change{Kind: Violation, Action: Reworded, Name: after.Document.Path, Before: old, After: now, Words: source.DiffWords(old.Text, now.Text)})
 	}
-	was, wasShown := c.breaches(before, true)
-	is, isShown := c.breaches(after, false)
-	if was != is {
-		c.add(&Change{
-			Kind: Violation, Action: Changed, Name: after.Document.Path,
-			Before: &Side{old.Path, old.Line, old.Text + " — " + wasShown}, After: &Side{now.Path, now.Line, now.Text + " — " + isShown},
-		})
+	oldPrimary, oldSecondary := before.Breaches()
+	primary, secondary := after.Breaches()
+	if !sameSet(oldPrimary, primary, c.identity) || !sameSet(oldSecondary, secondary, c.identity) {
+		c.add(&Change{Kind: Violation, Action: Changed, Name: after.Document.Path, Before: withBreaches(before), After: withBreaches(after)})
 	}
 }
 
-// identity is what a principle of either revision is called when two of them are
-// compared: by its name in the new revision. One that is no more is nothing that
-// the new revision has, even where another one has its number.
-func (c *comparison) identity(p *corpus.Principle, old bool) string {
-	former := ""
-	if n := c.principles[p]; old && n != nil {
-		p = n
-	} else if old {
-		former = "former "
-	}
-	return former + p.Domain.Path + " " + p.ID()
+// sameSet reports whether two lists have the same keys, in any order.
+func sameSet[T any](a, b []T, key func(T) string) bool {
+	keys := func(list []T) []string { return slices.Sorted(slices.Values(source.Map(list, key))) }
+	return slices.Equal(keys(a), keys(b))
 }
 
-// breaches are the principles of a row for comparing, and for people.
-func (c *comparison) breaches(v *corpus.Violation, old bool) (compared, shown string) {
+// identity returns a key for a principle that is the same in both revisions. A removed
+// principle has its own key, even if another principle now has its number.
+func (c *comparison) identity(p *corpus.Principle) string {
+	p = cmp.Or(c.principles.now[p], p)
+	if c.New.Document(p.Domain.First.Path) != p.Domain.First {
+		return "former " + p.Domain.Path + " " + p.ID()
+	}
+	return p.Domain.Path + " " + p.ID()
+}
+
+// withBreaches returns a row followed by the principles that it breaches.
+func withBreaches(v *corpus.Violation) *Side {
+	s := rowSide(v)
 	primary, secondary := v.Breaches()
-	names := func(ps []*corpus.Principle) (compared, shown string) {
-		var keys, titles []string
-		for _, p := range ps {
-			keys, titles = append(keys, c.identity(p, old)), append(titles, p.Name()+" "+p.Title)
-		}
-		slices.Sort(keys)
-		return strings.Join(keys, ", "), strings.Join(titles, ", ")
-	}
-	compared, shown = names(primary)
+	s.Text += " — " + strings.Join(source.Map(primary, fullName), ", ")
 	if len(secondary) > 0 {
-		also, titles := names(secondary)
-		compared, shown = compared+" ("+also+")", shown+" ("+titles+")"
+		s.Text += " (" + strings.Join(source.Map(secondary, fullName), ", ") + ")"
 	}
-	return compared, shown
+	return s
 }
 
-// moveRows reports the rows that are left: as moved where one of the same words
-// came in another document of the same domain, else as removed and added.
-func (c *comparison) moveRows(gone, came []*corpus.Violation) {
-	byText := map[string][]*corpus.Violation{}
-	key := func(domain *corpus.Domain, text string) string { return domain.Path + "\x00" + source.OneLine(text) }
-	for _, v := range came {
-		k := key(v.Document.Domain, v.Text)
-		byText[k] = append(byText[k], v)
+func fullName(p *corpus.Principle) string { return p.Name() + " " + p.Title }
+
+func (c *comparison) compareAntiPattern(old, now Target) {
+	a, b := old.AntiPattern, now.AntiPattern
+	if a.ID != b.ID {
+		c.changed(Renamed, old, now, a.ID, b.ID)
 	}
-	moved := map[*corpus.Violation]bool{}
-	for _, v := range gone {
-		old := side(v.Document, v.Span, source.OneLine(v.Text))
-		k := c.rename(v.Document.Domain.Path) + "\x00" + source.OneLine(c.rename(v.Text))
-		if list := byText[k]; len(list) > 0 {
-			byText[k], moved[list[0]] = list[1:], true
-			c.add(&Change{Kind: Violation, Action: Moved, Name: list[0].Document.Path, Before: old, After: side(list[0].Document, list[0].Span, source.OneLine(list[0].Text))})
+	if before, after := source.OneLine(a.Summary), source.OneLine(b.Summary); !c.same(before, after) {
+		c.changed(Reworded, old, now, before, after)
+	}
+	if !sameSet(a.Breaches, b.Breaches, c.target) || !sameSet(a.Compounds, b.Compounds, c.target) {
+		c.changed(Changed, old, now, breachList(a), breachList(b))
+	}
+}
+
+// breachList describes what an anti-pattern breaches.
+func breachList(a *corpus.AntiPattern) string {
+	name := func(ref *corpus.Reference) string {
+		if ref.Principle != nil {
+			return ref.Principle.Name()
+		}
+		return ref.Text
+	}
+	text := "breaches " + strings.Join(source.Map(a.Breaches, name), ", ")
+	if len(a.Compounds) > 0 {
+		text += "; compounds " + strings.Join(source.Map(a.Compounds, name), ", ")
+	}
+	return text
+}
+
+// compareReferences compares what a document refers to, regardless of how often or in which words.
+func (c *comparison) compareReferences(before, after *corpus.Document) {
+	old, now := c.named(before), c.named(after)
+	for key, ref := range old {
+		if now[key] == nil {
+			c.add(&Change{Kind: Reference, Action: Removed, Name: before.Path, Before: side(before, ref.Span, shown(ref))})
+		}
+	}
+	for key, ref := range now {
+		if old[key] == nil {
+			c.add(&Change{Kind: Reference, Action: Added, Name: after.Path, After: side(after, ref.Span, shown(ref))})
+		}
+	}
+}
+
+// named returns a document's first reference to each target. It skips the table cells
+// that are compared elsewhere.
+func (c *comparison) named(d *corpus.Document) map[string]*corpus.Reference {
+	out := map[string]*corpus.Reference{}
+	for _, ref := range d.References {
+		if ref.Generated || ref.InLink {
 			continue
 		}
-		if c.documents[v.Document] != nil { // what went with its document is said there
-			c.add(&Change{Kind: Violation, Action: Removed, Name: v.Document.Path, Before: old})
+		switch ref.Role {
+		case corpus.Defines, corpus.InTrace, corpus.InRegister:
+			continue
+		case corpus.InViolation:
+			if ref.Principle != nil {
+				continue
+			}
+		}
+		if key := c.target(ref); out[key] == nil {
+			out[key] = ref
 		}
 	}
-	known := map[*corpus.Document]bool{}
-	for _, d := range c.documents {
-		known[d] = true
+	return out
+}
+
+// target returns a key for the target of a reference that is the same in both revisions.
+func (c *comparison) target(ref *corpus.Reference) string {
+	switch {
+	case ref.Principle != nil:
+		return "principle " + c.identity(ref.Principle)
+	case ref.Core != nil:
+		return "core " + ref.Core.ID()
+	case ref.Target != nil && ref.Kind != corpus.ToID:
+		return "document " + cmp.Or(c.documents.now[ref.Target], ref.Target).Path + qualifier(ref)
 	}
-	for _, v := range came {
-		if !moved[v] && known[v.Document] {
-			c.add(&Change{Kind: Violation, Action: Added, Name: v.Document.Path, After: side(v.Document, v.Span, source.OneLine(v.Text))})
-		}
+	return string(ref.Kind) + " " + c.current(ref.From, ref.Text)
+}
+
+// shown describes the target of a reference.
+func shown(ref *corpus.Reference) string {
+	switch {
+	case ref.Principle != nil:
+		return fullName(ref.Principle)
+	case ref.Core != nil:
+		return ref.Core.ID() + " " + ref.Core.Title
+	case ref.Target != nil && ref.Kind != corpus.ToID:
+		return ref.Target.Path + qualifier(ref)
 	}
+	return source.OneLine(ref.Text)
+}
+
+// qualifier returns the numbered part that a reference points to: " §4" or " Pattern 5".
+func qualifier(ref *corpus.Reference) string {
+	switch m := ref.Mention; {
+	case m == nil:
+		return ""
+	case m.Pattern != nil:
+		return fmt.Sprintf(" Pattern %d", m.Pattern.Number)
+	case m.Section != nil:
+		return fmt.Sprintf(" §%d", m.Section.Number)
+	}
+	return ""
 }

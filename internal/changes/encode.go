@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -9,8 +10,7 @@ import (
 	"atelier/internal/source"
 )
 
-// Formats are the forms in which a diff and an impact can be written; markdown is
-// only one of a diff.
+// Formats are the output formats of a diff.
 var Formats = []string{"text", "json", "markdown"}
 
 // kindTitles are the headings of the kinds.
@@ -19,9 +19,8 @@ var kindTitles = map[Kind]string{
 	Violation: "Violations", AntiPattern: "Anti-patterns", Reference: "References",
 }
 
-// Write writes a diff between two revisions, named as given, in one of [Formats].
-// color is for text alone.
-func (d *Diff) Write(w io.Writer, format, from, to string, color bool) error {
+// Write writes a diff in one of [Formats]. from and to are the names of the revisions.
+func (d *Diff) Write(w io.Writer, format, from, to string, color source.Color) error {
 	switch format {
 	case "json":
 		return d.writeJSON(w, from, to)
@@ -33,43 +32,24 @@ func (d *Diff) Write(w io.Writer, format, from, to string, color bool) error {
 	return err
 }
 
-// text is the diff for a terminal: nothing where nothing changed.
-func (d *Diff) text(color bool) string {
+// text formats the diff for a terminal.
+func (d *Diff) text(color source.Color) string {
 	var b strings.Builder
-	p := painter(color)
-	for _, kind := range Kinds {
-		list := d.of(kind)
-		if len(list) == 0 {
-			continue
+	for i, c := range d.Changes {
+		if i == 0 || c.Kind != d.Changes[i-1].Kind {
+			b.WriteString("\n" + color.Paint("1", kindTitles[c.Kind]) + "\n")
 		}
-		if b.Len() > 0 {
-			b.WriteByte('\n')
-		}
-		b.WriteString(p.bold(kindTitles[kind]) + "\n")
-		for _, c := range list {
-			fmt.Fprintf(&b, "  %s %s%s\n", p.action(c.Action), c.Name, describe(c))
-			s := c.side()
-			fmt.Fprintf(&b, "      %s:%d\n", s.Path, s.Line)
-			if len(c.Words) > 0 {
-				b.WriteString("      " + p.words(source.ShortenDiff(c.Words)) + "\n")
-			}
+		code := cmp.Or(map[Action]string{Added: "32", Removed: "31"}[c.Action], "33")
+		fmt.Fprintf(&b, "  %s %s%s\n", color.Paint(code, fmt.Sprintf("%-8s", c.Action)), c.Name, describe(c))
+		fmt.Fprintf(&b, "      %s:%d\n", c.side().Path, c.side().Line)
+		if len(c.Words) > 0 {
+			b.WriteString("      " + terminalWords(source.ShortenDiff(c.Words), color) + "\n")
 		}
 	}
-	return b.String()
+	return strings.TrimPrefix(b.String(), "\n")
 }
 
-// of are the changes of one kind.
-func (d *Diff) of(kind Kind) []*Change {
-	var out []*Change
-	for _, c := range d.Changes {
-		if c.Kind == kind {
-			out = append(out, c)
-		}
-	}
-	return out
-}
-
-// describe is what a change says in addition to its action and its name.
+// describe returns the text that follows the action and the name of a change.
 func describe(c *Change) string {
 	quote := func(text string) string { return "“" + text + "”" }
 	switch c.Action {
@@ -91,37 +71,14 @@ func describe(c *Change) string {
 	return ": " + quote(c.Before.Text) + " → " + quote(c.After.Text)
 }
 
-// A painter colours text, or does not.
-type painter bool
-
-func (p painter) sgr(code, text string) string {
-	if !p || code == "" {
-		return text
-	}
-	return "\x1b[" + code + "m" + text + "\x1b[0m"
-}
-
-func (p painter) bold(text string) string { return p.sgr("1", text) }
-
-func (p painter) action(a Action) string {
-	text := fmt.Sprintf("%-8s", a)
-	switch a {
-	case Added:
-		return p.sgr("32", text)
-	case Removed:
-		return p.sgr("31", text)
-	}
-	return p.sgr("33", text)
-}
-
-// words marks what went and what came, with brackets where there is no colour.
-func (p painter) words(segments []source.DiffSegment) string {
-	if !p {
+// terminalWords marks deleted and inserted words with color, or else with brackets.
+func terminalWords(segments []source.DiffSegment, color source.Color) string {
+	if !color {
 		return source.DiffText(segments)
 	}
 	var b strings.Builder
 	for _, s := range segments {
-		b.WriteString(p.sgr(map[source.DiffOp]string{source.DiffDelete: "31;9", source.DiffInsert: "32"}[s.Op], s.Text))
+		b.WriteString(color.Paint(map[source.DiffOp]string{source.DiffDelete: "31;9", source.DiffInsert: "32"}[s.Op], s.Text))
 	}
 	return b.String()
 }
@@ -133,25 +90,21 @@ func (d *Diff) markdown(from, to string) string {
 	if len(d.Changes) == 0 {
 		b.WriteString("\nNothing changed in meaning.\n")
 	}
-	for _, kind := range Kinds {
-		list := d.of(kind)
-		if len(list) == 0 {
-			continue
+	for i, c := range d.Changes {
+		if i == 0 || c.Kind != d.Changes[i-1].Kind {
+			fmt.Fprintf(&b, "\n### %s\n\n", kindTitles[c.Kind])
 		}
-		fmt.Fprintf(&b, "\n### %s\n\n", kindTitles[kind])
-		for _, c := range list {
-			fmt.Fprintf(&b, "- **%s** %s", c.Action, escapeMarkdown(c.Name+describe(c)))
-			if len(c.Words) > 0 {
-				b.WriteString(": " + markdownWords(source.ShortenDiff(c.Words)))
-			}
-			b.WriteByte('\n')
+		fmt.Fprintf(&b, "- **%s** %s", c.Action, escapeMarkdown(c.Name+describe(c)))
+		if len(c.Words) > 0 {
+			b.WriteString(": " + markdownWords(source.ShortenDiff(c.Words)))
 		}
+		b.WriteByte('\n')
 	}
 	return b.String()
 }
 
-// markdownWords strikes out what went and sets what came in bold. Blanks stay
-// outside of the marks, which would not be marks otherwise.
+// markdownWords strikes out deleted words and makes inserted words bold. Spaces stay
+// outside the markers, because Markdown would otherwise ignore the markers.
 func markdownWords(segments []source.DiffSegment) string {
 	var b strings.Builder
 	for _, s := range segments {
@@ -167,8 +120,7 @@ func markdownWords(segments []source.DiffSegment) string {
 	return b.String()
 }
 
-// escapeMarkdown makes text of everything that Markdown would read otherwise, and
-// that would notify somebody in a comment.
+// escapeMarkdown escapes Markdown syntax, and mentions that would notify someone.
 func escapeMarkdown(text string) string { return parse.Inert(parse.Escape(text)) }
 
 func (d *Diff) writeJSON(w io.Writer, from, to string) error {
@@ -187,4 +139,42 @@ func (d *Diff) writeJSON(w io.Writer, from, to string) error {
 		out.Summary.Actions[c.Action]++
 	}
 	return source.WriteJSON(w, out)
+}
+
+// WriteImpacts writes impacts as text or JSON.
+func WriteImpacts(w io.Writer, format string, impacts []*Impact, color source.Color) error {
+	if format == "json" {
+		return source.WriteJSON(w, struct {
+			Schema  int       `json:"schema"`
+			Impacts []*Impact `json:"impacts"`
+		}{1, append([]*Impact{}, impacts...)})
+	}
+	texts := source.Map(impacts, func(i *Impact) string { return i.text(color) })
+	_, err := io.WriteString(w, strings.Join(texts, "\n"))
+	return err
+}
+
+func (i *Impact) text(color source.Color) string {
+	parts := part("principles that derive from it", i.derived, fullName) +
+		part("cited in", i.Direct, func(u use) string { return fmt.Sprintf("%s:%d %s %s", u.Path, u.Line, u.Role, u.Text) }) +
+		part("through other documents", i.Through, func(t indirect) string { return t.Path + ", via " + strings.Join(t.Via, ", ") }) +
+		part("review items", i.Items, func(it item) string { return it.ID + " " + it.text }) +
+		part("requirements and decisions", i.Requirements, requirement.text)
+	head := strings.TrimSpace(color.Paint("1", i.Name) + " " + i.Title)
+	return fmt.Sprintf("%s (%s:%d)\n%s", head, i.Path, i.Line, cmp.Or(parts, "  nothing depends on it\n"))
+}
+
+// part formats a list with a title, or returns "" if the list is empty.
+func part[T any](title string, list []T, line func(T) string) string {
+	if len(list) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("  %s (%d)\n    %s\n", title, len(list), strings.Join(source.Map(list, line), "\n    "))
+}
+
+func (r requirement) text() string {
+	if r.Status != "" {
+		r.Title += " (" + r.Status + ")"
+	}
+	return r.ID + " " + r.Title + ", " + r.Why
 }

@@ -2,65 +2,84 @@ package changes
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/internal/review"
+	"atelier/internal/source"
 )
 
-// An Impact is what depends on a part of a corpus.
+// An Impact lists what depends on a part of a corpus.
 type Impact struct {
-	Target Target
-	// Principles are those that derive from the target, for a core.
-	Principles []*corpus.Principle
-	// Direct are the references to the target, and for a document those to
-	// what it defines, by path and offset.
-	Direct []*corpus.Reference
-	// Through are documents that do not name the target, but a document of a
-	// domain that does.
-	Through []*Indirect
-	// Items are the items of the checklists that rest on the target.
-	Items []*review.Item
-	// Requirements are ids of registers that have to do with it.
-	Requirements []*Concern
+	Name  string `json:"name"`
+	Title string `json:"title"`
+	Path  string `json:"path"`
+	Line  int    `json:"line"`
+	// Principles are the principles that derive from a core.
+	Principles []string `json:"principles"`
+	// Direct are the references to the target. For a document, they include references to its principles.
+	Direct []use `json:"direct"`
+	// Through are the documents that refer to a document with a direct reference.
+	Through      []indirect    `json:"through"`
+	Items        []item        `json:"items"`
+	Requirements []requirement `json:"requirements"`
+
+	target  Target
+	home    *corpus.Document // defines the target
+	derived []*corpus.Principle
+	refs    []*corpus.Reference
 }
 
-// An Indirect is a document that depends on something by way of others.
-type Indirect struct {
-	Document *corpus.Document
-	// Via are the documents that it names, in order of path.
-	Via []*corpus.Document
+type use struct {
+	Path string      `json:"path"`
+	Line int         `json:"line"`
+	Role corpus.Role `json:"role"`
+	Text string      `json:"text"`
 }
 
-// A Concern is an id of a register, and what it has to do with a target.
-type Concern struct {
-	Entry *corpus.Entry
-	Why   string
+type indirect struct {
+	Path string   `json:"path"`
+	Via  []string `json:"via"`
 }
 
-// ImpactOf finds what depends on a target. items are the review items of the
-// corpus.
+type item struct {
+	ID       string `json:"id"`
+	Question string `json:"question"`
+	text     string
+}
+
+type requirement struct {
+	ID     string `json:"id"`
+	Title  string `json:"title"`
+	Status string `json:"status"`
+	Why    string `json:"why"`
+}
+
+// ImpactOf finds what depends on a target. items are the review items of the corpus.
 func ImpactOf(c *corpus.Corpus, t Target, items []*review.Item) *Impact {
-	i := &Impact{Target: t}
+	d := t.definition()
+	at := d.side(source.OneLine(d.title))
+	i := &Impact{Name: d.name, Title: at.Text, Path: at.Path, Line: at.Line, target: t, home: d.document, Items: []item{}, Requirements: []requirement{}}
 	i.direct(c)
+	i.Principles = source.Map(i.derived, (*corpus.Principle).Name)
 	i.through(c)
 	i.items(items)
 	i.requirements(c)
 	return i
 }
 
-// direct collects the references. What a document says of its own, and the trace
-// row of a principle, depend on nothing else.
+// direct collects the references, except for a document's references to itself and a
+// principle's own trace row.
 func (i *Impact) direct(c *corpus.Corpus) {
 	var refs []*corpus.Reference
-	home, _ := i.Target.place()
-	switch t := i.Target; {
+	switch t, home := i.target, i.home; {
 	case t.Principle != nil:
 		refs = c.Citations(t.Principle)
 	case t.Core != nil:
 		refs = c.CoreCitations(t.Core)
-		i.Principles = c.DerivedFrom(t.Core)
+		i.derived = c.DerivedFrom(t.Core)
 	case t.Entry != nil:
 		refs = c.EntryUses(t.Entry)
 	case t.AntiPattern != nil:
@@ -74,121 +93,100 @@ func (i *Impact) direct(c *corpus.Corpus) {
 		}
 		refs = slices.DeleteFunc(refs, func(ref *corpus.Reference) bool { return ref.From == home })
 	}
-	for _, ref := range refs {
-		if !ref.InLink && (i.Target.Principle == nil || ref.Role != corpus.InTrace) {
-			i.Direct = append(i.Direct, ref)
-		}
-	}
-	slices.SortStableFunc(i.Direct, func(a, b *corpus.Reference) int {
+	i.refs = source.Filter(refs, func(ref *corpus.Reference) bool {
+		return !ref.InLink && (i.target.Principle == nil || ref.Role != corpus.InTrace)
+	})
+	slices.SortStableFunc(i.refs, func(a, b *corpus.Reference) int {
 		return cmp.Or(cmp.Compare(a.From.Path, b.From.Path), cmp.Compare(a.Span.Start, b.Span.Start))
 	})
-	i.Direct = slices.Compact(i.Direct)
+	i.refs = slices.Compact(i.refs)
+	i.Direct = source.Map(i.refs, func(ref *corpus.Reference) use {
+		return use{ref.From.Path, ref.From.File.Line(ref.Span.Start), ref.Role, source.OneLine(ref.Text)}
+	})
 }
 
-// through collects the documents that name a document of a domain in which the
-// target is named, or which defines a principle that derives from it.
+// through collects the documents that depend on the target through a document in a domain.
 func (i *Impact) through(c *corpus.Corpus) {
-	home, _ := i.Target.place()
-	users := map[*corpus.Document]bool{home: true}
-	var between []*corpus.Document
-	use := func(d *corpus.Document) {
-		if !users[d] {
-			users[d] = true
-			if d.Domain != nil {
-				between = append(between, d)
-			}
+	users := map[*corpus.Document]bool{i.home: true}
+	for _, ref := range i.refs {
+		users[ref.From] = true
+	}
+	for _, p := range i.derived {
+		users[p.Domain.First] = true
+	}
+	via := map[string][]string{}
+	add := func(from, to *corpus.Document) {
+		if !users[from] {
+			via[from.Path] = append(via[from.Path], to.Path)
 		}
 	}
-	for _, ref := range i.Direct {
-		use(ref.From)
-	}
-	for _, p := range i.Principles {
-		use(p.Domain.First)
-	}
-	via := map[*corpus.Document][]*corpus.Document{}
-	for _, d := range between {
+	for d := range users {
 		for _, ref := range c.ReferencesTo(d) {
-			if from := ref.From; !users[from] && !slices.Contains(via[from], d) && from.Kind != corpus.KindManifest && from.Kind != corpus.KindRoadmap {
-				via[from] = append(via[from], d)
+			if d != i.home && d.Domain != nil && ref.From.Kind != corpus.KindManifest && ref.From.Kind != corpus.KindRoadmap {
+				add(ref.From, d)
 			}
 		}
 	}
-	for _, p := range i.Principles {
+	for _, p := range i.derived {
 		for _, ref := range c.Citations(p) {
-			if from := ref.From; !users[from] && !slices.Contains(via[from], p.Domain.First) {
-				via[from] = append(via[from], p.Domain.First)
-			}
+			add(ref.From, p.Domain.First)
 		}
 	}
-	for d, list := range via {
-		slices.SortFunc(list, func(a, b *corpus.Document) int { return cmp.Compare(a.Path, b.Path) })
-		i.Through = append(i.Through, &Indirect{d, list})
-	}
-	slices.SortFunc(i.Through, func(a, b *Indirect) int { return cmp.Compare(a.Document.Path, b.Document.Path) })
+	i.Through = source.Map(slices.Sorted(maps.Keys(via)), func(path string) indirect {
+		slices.Sort(via[path])
+		return indirect{path, slices.Compact(via[path])}
+	})
 }
 
-// items picks the review items that rest on the target.
+// items collects the review items that depend on the target.
 func (i *Impact) items(all []*review.Item) {
-	principles := map[*corpus.Principle]bool{}
-	if p := i.Target.Principle; p != nil {
+	t := i.target
+	principles := map[*corpus.Principle]bool{t.Principle: true}
+	for _, p := range i.derived {
 		principles[p] = true
 	}
-	for _, p := range i.Principles {
-		principles[p] = true
+	citesID := map[review.Source]bool{}
+	for _, u := range i.Direct {
+		citesID[review.Source{Path: u.Path, Line: u.Line}] = t.Entry != nil
 	}
-	type place struct {
-		path string
-		line int
-	}
-	named := map[place]bool{} // where an id is named
-	if i.Target.Entry != nil {
-		for _, ref := range i.Direct {
-			named[place{ref.From.Path, ref.From.File.Line(ref.Span.Start)}] = true
-		}
-	}
-	for _, item := range all {
-		rests := slices.ContainsFunc(slices.Concat(item.Principles, item.Secondary), func(p *corpus.Principle) bool { return principles[p] })
-		if a := i.Target.AntiPattern; a != nil && item.AntiPattern == a.ID {
-			rests = true
-		}
-		for _, s := range item.Sources {
-			if d := i.Target.Document; d != nil && s.Path == d.Path || named[place{s.Path, s.Line}] {
-				rests = true
-			}
-		}
-		if rests {
-			i.Items = append(i.Items, item)
+	depends := func(s review.Source) bool { return citesID[s] || t.Document != nil && s.Path == i.Path }
+	for _, it := range all {
+		if breachesAny(it, principles) || t.AntiPattern != nil && it.AntiPattern == i.Name || slices.ContainsFunc(it.Sources, depends) {
+			i.Items = append(i.Items, item{it.ID, it.Question(), it.Text})
 		}
 	}
 }
 
-// requirements collects the ids that are named in a section with the target, and
-// the requirements of the phase in which the document that defines it was
-// authored.
+func breachesAny(i *review.Item, principles map[*corpus.Principle]bool) bool {
+	return slices.ContainsFunc(slices.Concat(i.Principles, i.Secondary), func(p *corpus.Principle) bool { return principles[p] })
+}
+
+// requirements collects the requirements of the phase that added the target's document,
+// and the ids that are cited in the same section as the target.
 func (i *Impact) requirements(c *corpus.Corpus) {
-	seen := map[*corpus.Entry]bool{i.Target.Entry: true}
+	seen := map[*corpus.Entry]bool{i.target.Entry: true}
 	add := func(e *corpus.Entry, why string) {
 		if e != nil && !seen[e] {
 			seen[e] = true
-			i.Requirements = append(i.Requirements, &Concern{e, why})
+			i.Requirements = append(i.Requirements, requirement{e.ID, e.Title, e.Status, why})
 		}
 	}
-	home, _ := i.Target.place()
-	if a := i.Target.AntiPattern; a != nil && a.Home != nil && a.Home.Target != nil {
+	home := i.home
+	if a := i.target.AntiPattern; a != nil && a.Home != nil && a.Home.Target != nil {
 		home = a.Home.Target // the register grows with every phase
 	}
-	if home.Row != nil && i.Target.Entry == nil && home.Row.SinceText != "" {
+	if home.Row != nil && i.target.Entry == nil && home.Row.SinceText != "" {
 		for _, r := range c.Registers {
 			for _, e := range r.Entries {
 				since, ok := corpus.ParseSince(e.Since)
 				if r.Kind == corpus.Requirements && ok && since == home.Row.Since {
-					add(e, "of "+home.Row.SinceText+", in which "+home.Path+" was authored")
+					add(e, "part of "+home.Row.SinceText+", which added "+home.Path)
 				}
 			}
 		}
 	}
 	sections := map[*parse.Section]bool{}
-	for _, ref := range i.Direct {
+	for _, ref := range i.refs {
 		if ref.Mention != nil && ref.Mention.Block.Section != nil && ref.From.Domain != nil {
 			sections[ref.Mention.Block.Section] = true
 		}
@@ -196,7 +194,7 @@ func (i *Impact) requirements(c *corpus.Corpus) {
 	for _, d := range c.Documents {
 		for _, ref := range d.References {
 			if ref.Kind == corpus.ToID && ref.Mention != nil && sections[ref.Mention.Block.Section] {
-				add(ref.Entry, "named with it in "+d.Path)
+				add(ref.Entry, "cited in the same section of "+d.Path)
 			}
 		}
 	}
@@ -243,8 +241,7 @@ func (d *Diff) Affected() func(*review.Item) bool {
 		}
 	}
 	return func(i *review.Item) bool {
-		return patterns[i.AntiPattern] ||
-			slices.ContainsFunc(slices.Concat(i.Principles, i.Secondary), func(p *corpus.Principle) bool { return principles[p] }) ||
+		return patterns[i.AntiPattern] || breachesAny(i, principles) ||
 			slices.ContainsFunc(i.Sources, func(s review.Source) bool {
 				doc := d.New.Document(s.Path)
 				return rows[s] || d.reworded[doc] && (doc.Domain != nil || i.Kind == review.Duty)

@@ -2,56 +2,89 @@ package changes
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"atelier/internal/corpus"
-	"atelier/internal/parse"
 	"atelier/internal/source"
 )
 
-// alike is the likeness from which two texts are one that was reworded.
-const alike = 0.5
+// The lowest similarity at which two items match. The higher limit applies if only their text connects them.
+const alike, nearlySame = 0.5, 0.8
 
-// matchDocuments finds the new document of each old one: the one of its path, or
-// else, among those that are left, one with its title or most of its words.
-func (c *comparison) matchDocuments() {
-	var gone, came []*corpus.Document
-	for _, d := range c.Old.Documents {
-		if n := c.New.Document(d.Path); n != nil {
-			c.documents[d] = n
-		} else {
-			gone = append(gone, d)
-		}
-	}
-	for _, d := range c.New.Documents {
-		if c.Old.Document(d.Path) == nil {
-			came = append(came, d)
-		}
-	}
-	text := func(d *corpus.Document) string { return d.File.Text }
-	old, now := source.Bags(gone, text), source.Bags(came, text)
-	for _, p := range source.MatchSimilar(len(gone), len(came), alike, func(i, j int) float64 {
-		likeness := old[i].Likeness(now[j])
-		if gone[i].Title != "" && gone[i].Title == came[j].Title {
-			likeness++
-		}
-		if gone[i].Kind != came[j].Kind {
-			return 0
-		}
-		return likeness
-	}) {
-		c.documents[gone[p.Before]] = came[p.After]
-	}
+// A match pairs the items of an old revision with the items of a new revision.
+type match[T any] struct {
+	now            map[*T]*T // by old item
+	removed, added []*T      // items that aren't paired yet
 }
 
-// RenamedPaths are the paths that documents had in an older revision, by the path that
-// they have now, of those that were renamed.
+func newMatch[T any](before, after []*T) *match[T] { return &match[T]{map[*T]*T{}, before, after} }
+
+// by pairs items that have the same key.
+func (m *match[T]) by(key func(*T) string) *match[T] {
+	byKey := map[string][]*T{}
+	for _, item := range m.added {
+		k := key(item)
+		byKey[k] = append(byKey[k], item)
+	}
+	for _, item := range m.removed {
+		if k := key(item); len(byKey[k]) > 0 {
+			m.now[item], byKey[k] = byKey[k][0], byKey[k][1:]
+		}
+	}
+	return m.dropPaired()
+}
+
+// byWords pairs items with similar texts. If rank isn't nil, it adjusts the similarity.
+func (m *match[T]) byWords(text func(*T) string, least float64, rank func(old, now *T, similar float64) float64) *match[T] {
+	old, now := source.Bags(m.removed, text), source.Bags(m.added, text)
+	similarity := func(i, j int) float64 {
+		if rank == nil {
+			return old[i].Likeness(now[j])
+		}
+		return rank(m.removed[i], m.added[j], old[i].Likeness(now[j]))
+	}
+	for _, p := range source.MatchSimilar(len(old), len(now), least, similarity) {
+		m.now[m.removed[p.Before]] = m.added[p.After]
+	}
+	return m.dropPaired()
+}
+
+func (m *match[T]) dropPaired() *match[T] {
+	paired := map[*T]bool{}
+	for old, now := range m.now {
+		paired[old], paired[now] = true, true
+	}
+	single := func(item *T) bool { return !paired[item] }
+	m.removed, m.added = source.Filter(m.removed, single), source.Filter(m.added, single)
+	return m
+}
+
+// matchDocuments pairs documents by path, and the rest by title or text.
+func matchDocuments(before, after *corpus.Corpus) *match[corpus.Document] {
+	m := newMatch(before.Documents, after.Documents).by(func(d *corpus.Document) string { return d.Path })
+	return m.byWords(func(d *corpus.Document) string { return d.File.Text }, alike, func(old, now *corpus.Document, similar float64) float64 {
+		switch {
+		case old.Kind != now.Kind:
+			return 0
+		case old.Title != "" && old.Title == now.Title:
+			return 1 + similar
+		}
+		return similar
+	})
+}
+
+// matchAntiPatterns pairs anti-patterns by id, and the rest by summary.
+func matchAntiPatterns(before, after *corpus.Corpus) *match[corpus.AntiPattern] {
+	m := newMatch(before.AntiPatterns, after.AntiPatterns).by(func(a *corpus.AntiPattern) string { return a.ID })
+	return m.byWords(func(a *corpus.AntiPattern) string { return a.Summary }, nearlySame, nil)
+}
+
+// RenamedPaths maps the new path of each renamed document to its old path.
 func RenamedPaths(before, after *corpus.Corpus) map[string]string {
-	c := &comparison{Diff: &Diff{Old: before, New: after}, documents: map[*corpus.Document]*corpus.Document{}}
-	c.matchDocuments()
 	out := map[string]string{}
-	for old, now := range c.documents {
+	for old, now := range matchDocuments(before, after).now {
 		if old.Path != now.Path {
 			out[now.Path] = old.Path
 		}
@@ -59,32 +92,24 @@ func RenamedPaths(before, after *corpus.Corpus) map[string]string {
 	return out
 }
 
-// matchPrinciples finds the new principle of each old one, within the document
-// that its document has become: of its number and title; of its title; of its
-// number, with a statement that is alike; of another number, with a statement
-// that is nearly the same.
-func (c *comparison) matchPrinciples() {
-	domains := map[*corpus.Document]*corpus.Domain{}
+// matchPrinciples pairs the principles within each pair of documents.
+func (c *comparison) matchPrinciples() *match[corpus.Principle] {
+	all := newMatch[corpus.Principle](nil, nil)
+	defined := map[*corpus.Document][]*corpus.Principle{}
 	for _, d := range c.New.Domains {
-		domains[d.First] = d
+		defined[d.First] = d.Principles
+		all.added = append(all.added, d.Principles...)
 	}
-	for _, before := range c.Old.Domains {
-		after := domains[c.documents[before.First]]
-		if after == nil {
-			continue
-		}
-		text := func(p *corpus.Principle) string { return p.Domain.First.StatementText(p.Definition) }
-		olds, news := source.Bags(before.Principles, text), source.Bags(after.Principles, text)
-		for _, p := range source.MatchSimilar(len(olds), len(news), nearlySame, func(i, j int) float64 {
-			return likeness(before.Principles[i].Definition, after.Principles[j].Definition, olds[i].Likeness(news[j]))
-		}) {
-			c.principles[before.Principles[p.Before]] = after.Principles[p.After]
-		}
+	text := func(p *corpus.Principle) string { return p.Domain.First.StatementText(p.Definition) }
+	for _, d := range c.Old.Domains {
+		all.removed = append(all.removed, d.Principles...)
+		maps.Copy(all.now, newMatch(d.Principles, defined[c.documents.now[d.First]]).byWords(text, nearlySame, rankPrinciples).now)
 	}
+	return all.dropPaired()
 }
 
-// likeness ranks how surely two definitions are of the same rule.
-func likeness(a, b *parse.Definition, similar float64) float64 {
+// rankPrinciples prefers an equal title to an equal number, and both to a similar statement.
+func rankPrinciples(a, b *corpus.Principle, similar float64) float64 {
 	sameTitle, sameNumber := strings.EqualFold(source.OneLine(a.Title), source.OneLine(b.Title)), a.Number == b.Number
 	switch {
 	case sameTitle && sameNumber:
@@ -97,15 +122,9 @@ func likeness(a, b *parse.Definition, similar float64) float64 {
 	return similar
 }
 
-// nearlySame is the similarity from which a statement under another number and
-// title is the same rule.
-const nearlySame = 0.8
-
-// renames makes the function that turns old names into new ones: the paths of
-// documents and folders, with their collection or without, the domains of
-// citations, the titles of principles, and the ids of anti-patterns, so that a text
-// in which only they changed is the same text. Longer names go first.
-func (c *comparison) renames() {
+// renames replaces old paths, domain names, principle titles, and anti-pattern ids with
+// the new ones. Longer names come first.
+func (c *comparison) renames() *strings.Replacer {
 	var names [][2]string
 	add := func(before, after string) {
 		if before != after && len(before) >= 4 {
@@ -120,7 +139,7 @@ func (c *comparison) renames() {
 			add(was, is)
 		}
 	}
-	for before, after := range c.documents {
+	for before, after := range c.documents.now {
 		path(strings.TrimSuffix(before.Path, ".md"), strings.TrimSuffix(after.Path, ".md"))
 		if before.Domain != nil && after.Domain != nil {
 			add(before.Domain.Path, after.Domain.Path)
@@ -131,10 +150,10 @@ func (c *comparison) renames() {
 			}
 		}
 	}
-	for before, after := range c.patterns {
+	for before, after := range c.patterns.now {
 		add(before.ID, after.ID)
 	}
-	for before, after := range c.principles {
+	for before, after := range c.principles.now {
 		add(before.Title, after.Title)
 	}
 	slices.SortFunc(names, func(a, b [2]string) int {
@@ -144,5 +163,5 @@ func (c *comparison) renames() {
 	for _, n := range slices.Compact(names) {
 		pairs = append(pairs, n[0], n[1])
 	}
-	c.rename = strings.NewReplacer(pairs...).Replace
+	return strings.NewReplacer(pairs...)
 }

@@ -142,8 +142,8 @@ func (l *Ledger) Closing(b Block) (*Phase, Block) {
 	return p, l.block(p, b)
 }
 
-// block is the block of the commit that closes a phase. What neither the roadmap nor
-// phase.json says, and which requirements are only partly met, is as in another block.
+// block returns the right block for the commit that closes a phase. It copies the partly
+// met requirements from another block, and also any value that the ledger doesn't have.
 func (l *Ledger) block(p *Phase, other Block) Block {
 	known := func(value, name string) string { return field(name, cmp.Or(value, other.value(name), "VALUE")) }
 	role, tag := l.State.Role, p.Tag

@@ -4,13 +4,16 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"atelier/internal/diag"
+	"atelier/internal/source"
 )
 
 // Conflicts are the mistakes in the roadmap and in phase.json, and the places where the
 // two disagree. The commit that closes a phase leaves phase.json one phase behind the
 // roadmap, which is right.
-func (l *Ledger) Conflicts() []*Fault {
-	var out []*Fault
+func (l *Ledger) Conflicts() []*diag.Diagnostic {
+	var out []*diag.Diagnostic
 	var sound []*Phase
 	for _, p := range l.Phases {
 		if f := l.rowFault(p); f != nil {
@@ -31,19 +34,19 @@ func (l *Ledger) Conflicts() []*Fault {
 	return out
 }
 
-// rowFault is what is wrong with a row by itself, or nil.
-func (l *Ledger) rowFault(p *Phase) *Fault {
-	f := &Fault{File: l.Roadmap.File}
+// rowFault checks a row on its own, and returns nil if the row is correct.
+func (l *Ledger) rowFault(p *Phase) *diag.Diagnostic {
+	f := &diag.Diagnostic{File: l.Roadmap.File}
 	switch first := l.Phase(p.Place); {
 	case first != p:
-		f.Field, f.Span, f.Message = "phase", p.NumberSpan, p.ID+" has two rows"
-		f.Other = &Place{l.Roadmap.File, first.NumberSpan, "the first row"}
+		f.Target, f.Span, f.Message = "phase", p.NumberSpan, p.ID+" has two rows"
+		f.Help("remove or renumber one of the rows").See(l.Roadmap.File, first.NumberSpan, "the first row")
 	case !slices.Contains(Statuses, p.Status):
-		f.Field, f.Span = "status", p.StatusSpan
-		f.Message = fmt.Sprintf("the status of %s is “%s”, not one of %s", p.ID, p.Status, strings.Join(Statuses, ", "))
+		f.Target, f.Span = "status", p.StatusSpan
+		f.Say("unknown status “%s” for %s", p.Status, p.ID).Help("use %s", source.List(Statuses, "or"))
 	case p.Tag != "" && !strings.HasSuffix(p.Tag, fmt.Sprintf(".%d", p.Place.Phase)):
-		f.Field, f.Span = "phase_tag", p.TagSpan
-		f.Message = fmt.Sprintf("the tag of %s is %s, but it must end in .%d", p.ID, p.Tag, p.Place.Phase)
+		f.Target, f.Span = "phase_tag", p.TagSpan
+		f.Say("the tag of %s is %s, but it must end in .%d", p.ID, p.Tag, p.Place.Phase).Help("correct the tag")
 	default:
 		return nil
 	}
@@ -51,14 +54,13 @@ func (l *Ledger) rowFault(p *Phase) *Fault {
 }
 
 // stateConflicts compares phases with phase.json.
-func (l *Ledger) stateConflicts(phases []*Phase) []*Fault {
+func (l *Ledger) stateConflicts(phases []*Phase) []*diag.Diagnostic {
 	s, next := l.State, l.next()
-	current := &Place{s.File, s.Span("phase"), "the phase in " + s.File.Path}
-	var out []*Fault
+	var out []*diag.Diagnostic
 	for _, p := range phases {
 		order, together := p.Place.Compare(s.place), p.Version() == s.Milestone
-		f := &Fault{Field: "status", File: l.Roadmap.File, Span: p.StatusSpan, Other: current}
-		f.Message = fmt.Sprintf("%s is %s in the roadmap, but %s is at %s (%s)", p.ID, p.Status, s.File.Path, s.ID(), s.Stage)
+		f := diag.At(l.Roadmap.File, p.StatusSpan, "status").See(s.File, s.Span("phase"), "the current phase")
+		f.Say("%s is %s in the roadmap, but %s is at %s (%s)", p.ID, p.Status, s.File.Path, s.ID(), s.Stage)
 		switch {
 		case order == 0 && p.Done() != s.Complete():
 		case order < 0 && together && !p.Done():
@@ -67,22 +69,22 @@ func (l *Ledger) stateConflicts(phases []*Phase) []*Fault {
 			if p.Tag != "" {
 				f.Span = p.TagSpan
 			}
-			f.Field, f.Message = "phase_tag", fmt.Sprintf("%s has the tag %s in %s, but its row doesn't say “shipped %s”", p.ID, s.Tag, s.File.Path, s.Tag)
+			f.Target = "phase_tag"
+			f.Say("%s has the tag %s in %s, but its row doesn't say “shipped %s”", p.ID, s.Tag, s.File.Path, s.Tag)
 		default:
 			continue
 		}
-		out = append(out, f)
+		out = append(out, f.Help("update the roadmap or %s, whichever is outdated", s.File.Path))
 	}
 	open := slices.IndexFunc(phases, func(p *Phase) bool { return p.Version() == s.Milestone && !p.Done() })
 	if s.MilestoneComplete && open >= 0 && len(out) == 0 {
 		f := s.fault("milestone_complete", "%s says that %s is complete, but %s is %s", s.File.Path, s.Milestone, phases[open].ID, phases[open].Status)
-		f.Other = &Place{l.Roadmap.File, phases[open].StatusSpan, "the status of the phase"}
-		out = append(out, f)
+		out = append(out, f.See(l.Roadmap.File, phases[open].StatusSpan, "the status of the phase"))
 	}
 	return out
 }
 
-// next is the phase after that of the state, or nil.
+// next returns the phase after the current phase, or nil.
 func (l *Ledger) next() *Phase {
 	var next *Phase
 	for _, p := range l.Phases {

@@ -12,17 +12,17 @@ import (
 // A Deliverable is a file or folder that the row of a phase names.
 type Deliverable struct {
 	// Path is relative to the corpus root.
-	Path string
+	Path string `json:"path"`
 	// Span is the place of the path, or of its name in a list in braces.
-	Span source.Span
-	// Linked says that a Markdown link names the path.
-	Linked bool
-	// Exists says that the path exists. Spelt is the real spelling if only the case differs.
-	Exists bool
-	Spelt  string
+	Span source.Span `json:"-"`
+	// Linked means that the path is the target of a Markdown link.
+	Linked bool `json:"-"`
+	Exists bool `json:"exists"`
+	// Spelt is the file's actual spelling if only the case differs.
+	Spelt string `json:"-"`
 }
 
-// maxPaths is the most deliverables of a roadmap. A list in braces has a path for every
+// maxPaths limits the deliverables of a roadmap. A list in braces has a path for every
 // two bytes, so a hostile roadmap could take a lot of memory.
 const maxPaths = 10_000
 
@@ -33,8 +33,8 @@ var (
 	pathEnd = regexp.MustCompile(`(?:/|\.[a-z][a-z0-9]{0,5})$`)
 )
 
-// deliverables are at most a number of paths that a cell names: links, and words with a
-// slash or in a code span that end like a path. domains/a/{b, c}.md stands for two paths.
+// deliverables returns the paths in a cell, up to a limit. A path is a link, or a word with a
+// slash or in a code span that ends like a path. domains/a/{b, c}.md stands for two paths.
 func (l *Ledger) deliverables(cell *parse.Block, most int) []*Deliverable {
 	var out []*Deliverable
 	add := func(d *Deliverable) {

@@ -90,9 +90,9 @@ func (l *Ledger) Phase(place corpus.Since) *Phase { return l.byPlace[place] }
 // Requirement is the requirement with an id, or nil.
 func (l *Ledger) Requirement(id string) *Requirement { return l.byID[id] }
 
-// RequirementsOf are the requirements that the registers give to a phase.
+// RequirementsOf returns the requirements that the registers assign to a phase.
 func (l *Ledger) RequirementsOf(p *Phase) []*Requirement {
-	return slices.DeleteFunc(slices.Clone(l.Requirements), func(r *Requirement) bool { return r.Phase != p })
+	return source.Filter(l.Requirements, func(r *Requirement) bool { return r.Phase == p })
 }
 
 // readRequirements reads the registers of requirements and finds the phase of each entry.

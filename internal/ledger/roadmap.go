@@ -33,6 +33,11 @@ type Phase struct {
 // Done reports whether the roadmap says that the phase is complete.
 func (p *Phase) Done() bool { return p.Status == Complete }
 
+// Missing returns the deliverables that don't exist.
+func (p *Phase) Missing() []*Deliverable {
+	return source.Filter(p.Deliverables, func(d *Deliverable) bool { return !d.Exists })
+}
+
 // Version is the version of the phase's milestone, "v0.4".
 func (p *Phase) Version() string {
 	version, _, _ := strings.Cut(p.ID, " ")

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"atelier/internal/corpus"
+	"atelier/internal/diag"
 	"atelier/internal/source"
 )
 
@@ -28,27 +29,9 @@ type State struct {
 	MilestoneBranch   string `json:"milestone_branch"`
 	MilestoneComplete bool   `json:"milestone_complete"`
 	// Fault says why the file isn't a valid state, or is nil.
-	Fault *Fault `json:"-"`
+	Fault *diag.Diagnostic `json:"-"`
 
 	place corpus.Since
-}
-
-// A Fault is a mistake in the roadmap or in phase.json.
-type Fault struct {
-	// Field is the name of the wrong field, such as "phase_tag", or "".
-	Field   string
-	File    *source.File
-	Span    source.Span
-	Message string
-	// Other is the place that the fault contradicts, or nil.
-	Other *Place
-}
-
-// A Place is a text and what it has to do with a fault.
-type Place struct {
-	File    *source.File
-	Span    source.Span
-	Message string
 }
 
 // Complete reports whether the phase is complete.
@@ -76,49 +59,47 @@ func readState(file *source.File) *State {
 	return s
 }
 
-func (s *State) fault(name, format string, args ...any) *Fault {
-	return &Fault{Field: name, File: s.File, Span: s.Span(name), Message: fmt.Sprintf(format, args...)}
+func (s *State) fault(name, format string, args ...any) *diag.Diagnostic {
+	return diag.At(s.File, s.Span(name), name).Say(format, args...).Help("correct %s", s.File.Path)
 }
 
 // read reads the file and checks its required fields.
-func (s *State) read() *Fault {
+func (s *State) read() *diag.Diagnostic {
 	name := s.File.Path
 	if at, err := source.InvalidJSON(s.File.Text); err != nil {
-		return &Fault{File: s.File, Span: source.Span{Start: at, End: min(at+1, len(s.File.Text))}, Message: name + " isn't valid JSON: " + err.Error()}
+		return diag.At(s.File, source.Span{Start: at, End: min(at+1, len(s.File.Text))}, "").Say("%s isn't valid JSON: %v", name, err).Help("fix the syntax")
 	}
 	var wrong *json.UnmarshalTypeError
 	switch err := json.Unmarshal([]byte(s.File.Text), s); {
 	case errors.As(err, &wrong) && wrong.Field == "":
 		return s.fault("", "%s must contain a JSON object, not a JSON %s", name, wrong.Value)
 	case errors.As(err, &wrong):
-		return s.fault(wrong.Field, "%s must be of the type %s, not %s", wrong.Field, wrong.Type, wrong.Value)
+		return s.fault(wrong.Field, "%s must be of type %s, not %s", wrong.Field, wrong.Type, wrong.Value)
 	case s.Phase < 1:
-		return s.fault("phase", "%s needs the field phase: a number from 1", name)
+		return s.fault("phase", "%s needs a “phase” field with a number of 1 or more", name)
 	case s.Stage == "":
-		return s.fault("stage", "%s needs the field stage, such as complete", name)
+		return s.fault("stage", "%s needs a “stage” field, with a value such as “complete”", name)
 	}
 	place, ok := corpus.ParseSince(s.ID())
 	if !ok {
-		return s.fault("milestone", "%s needs the field milestone, such as v0.4", name)
+		return s.fault("milestone", "%s needs a “milestone” field, with a value such as “v0.4”", name)
 	}
 	s.place = place
 	return s.derived()
 }
 
 // derived checks the fields that follow from the phase and its milestone.
-func (s *State) derived() *Fault {
+func (s *State) derived() *diag.Diagnostic {
 	for _, f := range []struct{ name, value, want string }{
 		{"milestone_branch", s.MilestoneBranch, "milestone/" + s.Milestone},
 		{"phase_branch", s.PhaseBranch, fmt.Sprintf("phase/%02d", s.Phase)},
 		{"phase_tag", s.Tag, fmt.Sprintf("%s.%d", s.TagBase, s.Phase)},
 	} {
 		if f.name == "phase_tag" && s.TagBase == "" {
-			continue // the roadmap says the tag
+			continue // the tag is in the roadmap
 		}
 		if f.value != "" && f.value != f.want && !strings.HasPrefix(f.value, f.want+"-") {
-			found := s.fault(f.name, "%s is %s, but for %s it must be %s", f.name, f.value, s.ID(), f.want)
-			found.Other = &Place{s.File, s.Span("phase"), "the phase"}
-			return found
+			return s.fault(f.name, "%s is %s, but for %s it must be %s", f.name, f.value, s.ID(), f.want).See(s.File, s.Span("phase"), "the phase")
 		}
 	}
 	return nil

@@ -8,7 +8,7 @@ import (
 	"atelier/internal/source"
 )
 
-// A Block is a generated block as it stands in a document, and as it should.
+// A Block is a generated block, with its current text and its expected text.
 type Block struct {
 	Document *corpus.Document
 	*parse.Generated
@@ -16,11 +16,11 @@ type Block struct {
 	Have, Want string
 }
 
-// A Renderer makes the text of a block by name, without its markers: it starts
-// and ends with a line end. ok is false for a name that it does not make.
+// A Renderer returns the text between the markers of a block. The text starts and ends
+// with a newline. ok is false if the renderer doesn't know the name.
 type Renderer func(c *corpus.Corpus, name string) (text string, ok bool)
 
-// FindBlocks returns the blocks that a renderer makes, of all documents in order.
+// FindBlocks returns all blocks in the corpus that a renderer knows, in order.
 func FindBlocks(c *corpus.Corpus, render Renderer) []*Block {
 	var out []*Block
 	for _, d := range c.Documents {
@@ -33,38 +33,10 @@ func FindBlocks(c *corpus.Corpus, render Renderer) []*Block {
 	return out
 }
 
-// Stale reports whether the block differs from what the corpus gives.
+// Stale reports whether the block is outdated.
 func (b *Block) Stale() bool { return b.Have != b.Want }
 
-// FirstDifference is the first line of Have that differs, what it should be, and
-// its place. Where only lines are missing, have is empty and the place is that
-// of the next line; where lines are too many, want is empty.
-func (b *Block) FirstDifference() (at source.Span, have, want string) {
-	haveLines, wantLines := strings.SplitAfter(b.Have, "\n"), strings.SplitAfter(b.Want, "\n")
-	offset, i := b.Span.Start, 0
-	for i < len(haveLines) && i < len(wantLines) && haveLines[i] == wantLines[i] {
-		offset += len(haveLines[i])
-		i++
-	}
-	have, want = firstText(haveLines[i:]), firstText(wantLines[i:])
-	for i < len(haveLines) && strings.TrimSpace(haveLines[i]) == "" {
-		offset += len(haveLines[i])
-		i++
-	}
-	return source.Span{Start: offset, End: offset + len(have)}, have, want
-}
-
-// firstText is the first line that is not blank, or "".
-func firstText(lines []string) string {
-	for _, line := range lines {
-		if text := strings.TrimSuffix(line, "\n"); strings.TrimSpace(text) != "" {
-			return text
-		}
-	}
-	return ""
-}
-
-// RewriteBlocks is the text of a document with its blocks as they should be.
+// RewriteBlocks returns the text of a document with its blocks updated.
 func RewriteBlocks(text string, blocks []*Block) string {
 	var b strings.Builder
 	at := 0
@@ -77,7 +49,7 @@ func RewriteBlocks(text string, blocks []*Block) string {
 	return b.String()
 }
 
-// A Page is a file that holds generated blocks, for when it is missing.
+// A Page describes a file with generated blocks, so that atelier can create the file.
 type Page struct {
 	Name, Title, Sentence string
 	Blocks                []string
@@ -93,4 +65,72 @@ func (p Page) New(c *corpus.Corpus, render Renderer) string {
 		b.WriteString("\n<!-- atelier:begin " + name + " -->" + text + "<!-- atelier:end -->\n")
 	}
 	return b.String()
+}
+
+// A Difference is an outdated row of a block. Blank lines don't count as rows.
+type Difference struct {
+	// Span is the row, or an empty span before the next line if the row is missing.
+	Span source.Span
+	// Have and Want are the current and the expected row. Both are empty if only blank lines differ.
+	Have, Want string
+}
+
+// Differences returns the outdated rows of a block, in order. Rows that occur exactly
+// once in both texts are anchors. The rows between two anchors are compared one by one.
+func (b *Block) Differences() []Difference {
+	have, want := b.rows(b.Have), b.rows(b.Want)
+	places, counts := map[string]int{}, map[string]int{}
+	for i, row := range have {
+		places[row.Have] = i
+		counts[row.Have]++
+	}
+	again := map[string]int{}
+	for _, row := range want {
+		again[row.Have]++
+	}
+	var out []Difference
+	i, j := 0, 0
+	upTo := func(endHave, endWant int) {
+		for ; i < endHave || j < endWant; i, j = i+1, j+1 {
+			d := Difference{Span: source.Span{Start: b.Span.End, End: b.Span.End}}
+			if endHave < len(have) {
+				d.Span = source.Span{Start: have[endHave].Span.Start, End: have[endHave].Span.Start}
+			}
+			if i < endHave {
+				d = have[i]
+			}
+			if j < endWant {
+				d.Want = want[j].Have
+			}
+			if d.Have != d.Want {
+				out = append(out, d)
+			}
+		}
+		i, j = endHave, endWant
+	}
+	for n, row := range want {
+		if text := row.Have; counts[text] == 1 && again[text] == 1 && places[text] >= i {
+			upTo(places[text], n)
+			i, j = i+1, j+1
+		}
+	}
+	upTo(len(have), len(want))
+	if len(out) == 0 && b.Stale() {
+		return []Difference{{Span: source.Span{Start: b.Span.Start, End: b.Span.Start}}}
+	}
+	return out
+}
+
+// rows are the lines of a text that aren't blank, with their places in the document if
+// it is the text of the block.
+func (b *Block) rows(text string) []Difference {
+	var out []Difference
+	at := b.Span.Start
+	for line := range strings.Lines(text) {
+		if row := strings.TrimSuffix(line, "\n"); strings.TrimSpace(row) != "" {
+			out = append(out, Difference{Span: source.Span{Start: at, End: at + len(row)}, Have: row})
+		}
+		at += len(line)
+	}
+	return out
 }

@@ -134,31 +134,6 @@ func TestNoHandWrittenTextIsLost(t *testing.T) {
 	}
 }
 
-// TestFirstDifference holds the row that is named, and its place.
-func TestFirstDifference(t *testing.T) {
-	for _, c := range []struct{ name, have, at, row, want string }{
-		{"a row differs", "\n\nA\nX\n\n", "X", "X", "B"},
-		{"a row is missing", "\n\nA\n\n", "", "", "B"},
-		{"a row too many", "\n\nA\nB\nX\n\n", "X", "X", ""},
-		{"empty", "", "", "", "A"},
-		{"only blanks", "\n\n\n", "", "", "A"},
-		{"the blank before", "\nA\nB\n\n", "A", "A", "A"},
-	} {
-		text := one + c.have + end + "\n"
-		found := FindBlocks(loadPage(t, text), letters)
-		if len(found) != 1 || !found[0].Stale() {
-			t.Fatalf("%s: %d blocks", c.name, len(found))
-		}
-		at, have, want := found[0].FirstDifference()
-		if got := found[0].Document.File.Slice(at); got != c.at || have != c.row || want != c.want {
-			t.Errorf("%s: at %q, %q should be %q", c.name, got, have, want)
-		}
-		if at.Start < found[0].Span.Start || at.End > found[0].Span.End {
-			t.Errorf("%s: the place %v is outside of the block", c.name, at)
-		}
-	}
-}
-
 // TestNewPage holds that a page that is made new is fresh, and whole.
 func TestNewPage(t *testing.T) {
 	page := Page{Name: "page.md", Title: "Page", Sentence: "It says so.", Blocks: []string{"one", "two"}}
@@ -177,7 +152,7 @@ func TestNewPage(t *testing.T) {
 func TestDifferences(t *testing.T) {
 	for _, c := range []struct{ name, have, want, differences string }{
 		{"none", "a\nb\n", "a\nb\n", ""},
-		{"blank lines alone", "\na\n\nb\n", "a\nb\n", ""},
+		{"blank lines alone", "\na\n\nb\n", "a\nb\n", ">"},
 		{"changed", "a\nx\nc\ny\n", "a\nb\nc\nd\n", "x>b y>d"},
 		{"missing", "a\nc\n", "a\nb\nb2\nc\nd\n", ">b >b2 >d"},
 		{"too many", "a\nb\nc\n", "b\n", "a> c>"},

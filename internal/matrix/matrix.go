@@ -4,9 +4,11 @@
 package matrix
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"regexp"
 	"slices"
-	"sort"
 	"strings"
 
 	"atelier/internal/corpus"
@@ -14,7 +16,7 @@ import (
 	"atelier/internal/source"
 )
 
-// The names of the blocks, as they stand in atelier:begin markers.
+// The names of the blocks in atelier:begin markers.
 const (
 	Principles = "principles-matrix"
 	Domains    = "domain-coverage"
@@ -36,8 +38,7 @@ func Blocks(c *corpus.Corpus) []*Block { return FindBlocks(c, Render) }
 // Known reports whether a block of that name is made by this package.
 func Known(name string) bool { return slices.Contains(Names, name) }
 
-// Render makes the text of a block, without its markers: it starts and ends
-// with a line end. ok is false for a name that is not known.
+// Render is the [Renderer] for the blocks of this package.
 func Render(c *corpus.Corpus, name string) (text string, ok bool) {
 	switch name {
 	case Principles:
@@ -50,26 +51,16 @@ func Render(c *corpus.Corpus, name string) (text string, ok bool) {
 	return "", false
 }
 
-// languages is the folder of the second collection.
-const languages = "languages"
-
 // IsLanguage reports whether a domain belongs to the languages, which have a
 // table of their own and no rows in the principles matrix.
-func IsLanguage(d *corpus.Domain) bool { return d.Collection == languages }
+func IsLanguage(d *corpus.Domain) bool { return d.Collection == "languages" }
 
-// collection are the domains of one side: languages, or all the others.
+// collection returns either the languages or the other domains.
 func collection(c *corpus.Corpus, language bool) []*corpus.Domain {
-	var out []*corpus.Domain
-	for _, d := range c.Domains {
-		if IsLanguage(d) == language {
-			out = append(out, d)
-		}
-	}
-	return out
+	return source.Filter(c.Domains, func(d *corpus.Domain) bool { return IsLanguage(d) == language })
 }
 
-// A column is one core principle; without a core document the cores that the
-// traces name, with the titles that their citations give.
+// A column is a core principle. Without a core document, numbers and titles come from citations.
 type column struct {
 	number int
 	title  string
@@ -80,12 +71,8 @@ func (c column) String() string {
 }
 
 func columns(c *corpus.Corpus) []column {
-	var out []column
-	for _, core := range c.Cores {
-		out = append(out, column{core.Number, core.Title})
-	}
-	if len(out) > 0 {
-		return out
+	if len(c.Cores) > 0 {
+		return source.Map(c.Cores, func(core *corpus.Core) column { return column{core.Number, core.Title} })
 	}
 	titles := map[int]string{}
 	for _, d := range c.Domains {
@@ -94,33 +81,15 @@ func columns(c *corpus.Corpus) []column {
 				titles[n] = ""
 			}
 			for _, m := range p.Definition.Cores {
-				titles[m.Number] = learned(m.After(), titles[m.Number])
+				titles[m.Number] = cmp.Or(strings.TrimSpace(citedTitle.FindString(m.After())), titles[m.Number])
 			}
 		}
 	}
-	for n, title := range titles {
-		out = append(out, column{n, title})
-	}
-	sort.Slice(out, func(i, j int) bool { return out[i].number < out[j].number })
-	return out
+	return source.Map(slices.Sorted(maps.Keys(titles)), func(n int) column { return column{n, titles[n]} })
 }
 
-// learned is the capitalised word that follows a core's number in its code
-// span, the title where no core document gives one.
-func learned(after, known string) string {
-	word, ok := strings.CutPrefix(after, " ")
-	if !ok {
-		return known
-	}
-	end := 0
-	for end < len(word) && (word[end] >= 'a' && word[end] <= 'z' || word[end] >= 'A' && word[end] <= 'Z') {
-		end++
-	}
-	if end == 0 || word[0] < 'A' || word[0] > 'Z' {
-		return known
-	}
-	return word[:end]
-}
+// citedTitle matches the capitalized word after the number of a core.
+var citedTitle = regexp.MustCompile(`^ [A-Z][A-Za-z]*`)
 
 func principles(c *corpus.Corpus) string {
 	var b strings.Builder
@@ -161,14 +130,10 @@ func principles(c *corpus.Corpus) string {
 	return b.String()
 }
 
-// heading is the name of a domain as its document titles it: "Messaging" of
-// "Messaging — First Principles".
+// heading returns a domain's title: "Messaging" for "Messaging — First Principles".
 func heading(d *corpus.Domain) string {
 	title, _, _ := strings.Cut(d.First.Title, " — ")
-	if title == "" {
-		return d.Name
-	}
-	return title
+	return cmp.Or(title, d.Name)
 }
 
 // Marks are the cells of a principle's row by core number: ● under its primary
@@ -185,8 +150,8 @@ func Marks(p *corpus.Principle) map[int]string {
 	return out
 }
 
-// coverage counts, for each domain, how many of its principles derive from each
-// core, the cores that none touches, its documents and its violations.
+// coverage returns a table with each domain's principles per core, unused cores,
+// documents, and violations.
 func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 	var b strings.Builder
 	cols := columns(c)
@@ -232,9 +197,6 @@ func writeCoverage(b *strings.Builder, name string, principles int, cols []colum
 			untouched = append(untouched, col.number)
 		}
 	}
-	list := strings.Join(corpus.CoreIDs(untouched), ", ")
-	if list == "" {
-		list = "none"
-	}
+	list := cmp.Or(strings.Join(corpus.CoreIDs(untouched), ", "), "none")
 	fmt.Fprintf(b, " %s | %d | %d |\n", list, documents, violations)
 }

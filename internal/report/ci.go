@@ -15,63 +15,48 @@ import (
 	"atelier/internal/source"
 )
 
-// The number of annotations of each level that GitHub shows for a step; it drops
-// the others without a word.
+// githubCap is the number of annotations per level that GitHub shows for a step. It
+// silently drops the rest.
 const githubCap = 10
 
-// github writes workflow commands, errors first, at most as many of each level
-// as the platform shows, then one line that says how many were left out.
+// github writes workflow commands, errors first. The last line counts the findings that
+// are over GitHub's limit.
 func github(w io.Writer, f *Findings, o Options) error {
-	var b strings.Builder
-	ordered := f.forPeople(o)
-	slices.SortStableFunc(ordered, func(a, b *diag.Diagnostic) int { return int(b.Severity) - int(a.Severity) })
-	written := map[string]int{}
-	left := map[string]int{}
-	for _, d := range ordered {
-		level := githubLevel(d.Severity)
-		if written[level] == githubCap {
-			left[level]++
-			continue
-		}
-		written[level]++
-		start, end := d.File.Position(d.Span.Start), d.File.Position(d.Span.End)
-		fmt.Fprintf(&b, "::%s file=%s,line=%d,endLine=%d", level, githubProperty(o.Prefix+d.File.Path), start.Line, end.Line)
-		if start.Line == end.Line {
-			fmt.Fprintf(&b, ",col=%d,endColumn=%d", start.Column, end.Column)
-		}
-		fmt.Fprintf(&b, ",title=%s::%s\n", githubProperty(d.Rule), githubData(sentence(d)))
-	}
 	var rest []string
-	for _, level := range []string{"error", "warning", "notice"} {
-		if left[level] > 0 {
-			rest = append(rest, source.Count(left[level], level))
+	for _, severity := range []diag.Severity{diag.Error, diag.Warning, diag.Info} {
+		level := levelOf(severity, "notice")
+		found := source.Filter(f.forPeople(o), func(d *diag.Diagnostic) bool { return d.Severity == severity })
+		if len(found) > githubCap {
+			found, rest = found[:githubCap], append(rest, source.Count(len(found)-githubCap, level))
+		}
+		for _, d := range found {
+			start, end := d.Position(), d.File.Position(d.Span.End)
+			fmt.Fprintf(w, "::%s file=%s,line=%d,endLine=%d", level, githubProperty(o.Prefix+d.File.Path), start.Line, end.Line)
+			if start.Line == end.Line {
+				fmt.Fprintf(w, ",col=%d,endColumn=%d", start.Column, end.Column)
+			}
+			fmt.Fprintf(w, ",title=%s::%s\n", githubProperty(d.Rule), githubData(sentence(d)))
 		}
 	}
 	if len(rest) > 0 {
-		fmt.Fprintf(&b, "atelier: %s not shown as annotations; the step summary has all findings\n", strings.Join(rest, " and "))
+		fmt.Fprintf(w, "atelier: %s not shown as annotations; the step summary has all findings\n", source.List(rest, "and"))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return nil
 }
 
-func githubLevel(s diag.Severity) string {
-	switch s {
-	case diag.Error:
-		return "error"
-	case diag.Warning:
-		return "warning"
+// levelOf names a severity in a format that has its own word for an info.
+func levelOf(s diag.Severity, info string) string {
+	if s < diag.Warning {
+		return info
 	}
-	return "notice"
+	return s.String()
 }
 
-// githubData and githubProperty escape as the runner's toolkit does.
+// These functions escape text in the same way as the runner's toolkit.
 var (
-	githubDataEscapes     = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A")
-	githubPropertyEscapes = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
+	githubData     = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace
+	githubProperty = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C").Replace
 )
-
-func githubData(s string) string     { return githubDataEscapes.Replace(s) }
-func githubProperty(s string) string { return githubPropertyEscapes.Replace(s) }
 
 // gitlab writes a Code Quality report, in the subset of the Code Climate format
 // that GitLab reads.
@@ -103,10 +88,9 @@ func gitlab(w io.Writer, f *Findings, o Options) error {
 	return source.WriteJSON(w, out)
 }
 
-// junit writes a test case for each finding of error severity, which fails, and
-// one for each document without, which passes; findings below that are output of
-// their document. A test case has one failure at most: readers of the format drop
-// any other.
+// junit writes a failing test case for each error, because JUnit readers show only one
+// failure per case. A document without errors is a passing case. Warnings and infos
+// become the output of their document's first case.
 func junit(w io.Writer, f *Findings, _ Options) error {
 	type failure struct {
 		Message string `xml:"message,attr"`
@@ -130,74 +114,46 @@ func junit(w io.Writer, f *Findings, _ Options) error {
 		Suites  []suite  `xml:"testsuite"`
 	}
 	byPath := map[string][]*diag.Diagnostic{}
+	for _, d := range f.documents() {
+		byPath[d.Path] = nil
+	}
 	open, _ := f.Open()
 	for _, d := range open {
 		byPath[d.File.Path] = append(byPath[d.File.Path], d)
-	}
-	for _, d := range f.documents() {
-		if _, ok := byPath[d.Path]; !ok {
-			byPath[d.Path] = nil // a document without findings is a case too
-		}
 	}
 	s := suite{Name: "atelier check"}
 	for _, path := range slices.Sorted(maps.Keys(byPath)) {
 		var cases []testcase
 		var out strings.Builder
 		for _, d := range byPath[path] {
-			text := xmlText(Concise(d) + hint(d))
+			text := strings.TrimSuffix(Concise(d)+"\n"+d.Hint, "\n")
 			if d.Severity != diag.Error {
 				out.WriteString(text + "\n")
 				continue
 			}
 			at := d.Position()
 			cases = append(cases, testcase{
-				Name: fmt.Sprintf("%s at %d:%d", d.Rule, at.Line, at.Column), ClassName: xmlText(path),
-				Failure: &failure{xmlText(d.Message), d.Rule, text},
+				Name: fmt.Sprintf("%s at %d:%d", d.Rule, at.Line, at.Column), ClassName: path,
+				Failure: &failure{d.Message, d.Rule, text},
 			})
 		}
 		s.Failures += len(cases)
 		if len(cases) == 0 {
-			cases = []testcase{{Name: "no errors", ClassName: xmlText(path)}}
+			cases = []testcase{{Name: "no errors", ClassName: path}}
 		}
 		cases[0].Out = out.String()
 		s.Cases = append(s.Cases, cases...)
 	}
 	s.Tests = len(s.Cases)
-	if _, err := io.WriteString(w, xml.Header); err != nil {
-		return err
-	}
-	enc := xml.NewEncoder(w)
-	enc.Indent("", "  ")
-	if err := enc.Encode(suites{Suites: []suite{s}}); err != nil {
-		return err
-	}
-	_, err := io.WriteString(w, "\n")
+	content, err := xml.MarshalIndent(suites{Suites: []suite{s}}, "", "  ") // replaces characters that XML forbids
+	fmt.Fprintf(w, "%s%s\n", xml.Header, content)
 	return err
 }
 
-// hint is the way out as a line of its own, "" where there is none.
-func hint(d *diag.Diagnostic) string {
-	if d.Hint == "" {
-		return ""
-	}
-	return "\n" + d.Hint
-}
-
-// xmlText drops the characters that XML 1.0 cannot hold.
-func xmlText(s string) string {
-	return strings.Map(func(r rune) rune {
-		if r == '\t' || r == '\n' || r == '\r' || r >= 0x20 && r <= 0xd7ff || r >= 0xe000 && r <= 0xfffd || r >= 0x10000 {
-			return r
-		}
-		return '\uFFFD'
-	}, s)
-}
-
-// commentLimit is a little less than the 65,536 characters that GitHub takes for a comment.
+// commentLimit is slightly below GitHub's limit of 65,536 characters per comment.
 const commentLimit = 65000
 
-// markdown writes Markdown for a comment, or for the summary of a CI step: the counts, then
-// a table a document.
+// markdown writes a comment or a step summary: the counts, then one table per document.
 func markdown(w io.Writer, f *Findings, o Options) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "## atelier check\n\n%s.\n", upperFirst(Summary(f)))
@@ -225,8 +181,8 @@ func markdown(w io.Writer, f *Findings, o Options) error {
 // characters, and a character beyond the first 65,536 of Unicode counts as two.
 func characters(line string) int { return len(utf16.Encode([]rune(line))) + 1 }
 
-// Shortened is Markdown cut at the end of a line, so that its lines are no longer together
-// than a bound, and how many findings were cut off with it.
+// Shortened cuts Markdown at the end of a line to fit a limit. It also returns the number
+// of findings that were cut off.
 func Shortened(markdown string, most int, length func(line string) int) (kept string, left int) {
 	end := 0
 	for line := range strings.Lines(markdown) {
@@ -248,8 +204,7 @@ func upperFirst(s string) string {
 	return string(unicode.ToUpper(r)) + s[n:]
 }
 
-// markdownText keeps a message one cell of a table, and its text from being read
-// as Markdown or HTML.
+// markdownText escapes a message for a table cell, so that it isn't read as Markdown or HTML.
 func markdownText(s string) string {
 	return strings.NewReplacer(`\`, `\\`, "|", `\|`, "\n", " ", "&", "&amp;", "<", "&lt;", "`", "\\`", "*", `\*`, "_", `\_`, "[", `\[`, "~", `\~`).Replace(printable(s))
 }

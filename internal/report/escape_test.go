@@ -184,7 +184,7 @@ func TestExcerptFits(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			file := source.NewFile("a.md", []byte(c.before+c.part+c.after+"\n"))
 			p := &painter{}
-			p.excerpt(file, source.Span{Start: len(c.before), End: len(c.before) + len(c.part)}, 1, noColor, '^', "")
+			p.excerpt(file, source.Span{Start: len(c.before), End: len(c.before) + len(c.part)}, 1, "", '^', "")
 			shown, mark, _ := strings.Cut(strings.TrimSuffix(p.String(), "\n"), "\n")
 			if n := columns(shown); n > source.LineWidth {
 				t.Errorf("%d cells: %s", n, shown)

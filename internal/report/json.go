@@ -70,7 +70,7 @@ func encodeJSON(w io.Writer, f *Findings, _ Options) error {
 	return source.WriteJSON(w, out)
 }
 
-// encodeJSONLines writes one finding a line, in the form of the JSON format.
+// encodeJSONLines writes one finding per line, with the same fields as the JSON format.
 func encodeJSONLines(w io.Writer, f *Findings, _ Options) error {
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)

@@ -1,9 +1,9 @@
 // Package report writes findings in the formats that people and machines read.
-// Encoders write to an [io.Writer] and know nothing of files, flags or the
-// environment.
+// Encoders write to an [io.Writer] and don't depend on files, flags, or the environment.
 package report
 
 import (
+	"bufio"
 	"cmp"
 	"fmt"
 	"io"
@@ -11,30 +11,28 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rogpeppe/go-internal/diff"
+
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/source"
 )
 
-// Findings are what a check found, ready to be written. The formats for people
-// leave out what is Baselined, which is nil where there is no baseline.
+// Findings are the results of a check. Only SARIF includes the baselined findings.
 type Findings struct {
 	check.Outcome
 	Corpus *corpus.Corpus
 	Rules  []*check.Rule
-	// SuppressedFingerprints are those of Suppressed, in order.
+	// SuppressedFingerprints has one fingerprint for each entry of Suppressed.
 	SuppressedFingerprints []string
-	// Within says of which paths findings are shown; nil shows those of all.
+	// Within selects the paths to report on. If it is nil, all paths are selected.
 	Within func(path string) bool
 }
 
-// documents are the documents of which findings are shown.
+// documents returns the selected documents.
 func (f *Findings) documents() []*corpus.Document {
-	if f.Within == nil {
-		return f.Corpus.Documents
-	}
-	return slices.DeleteFunc(slices.Clone(f.Corpus.Documents), func(d *corpus.Document) bool { return !f.Within(d.Path) })
+	return source.Filter(f.Corpus.Documents, func(d *corpus.Document) bool { return f.Within == nil || f.Within(d.Path) })
 }
 
 // Open are the findings that no baseline accepts, with their fingerprints.
@@ -55,30 +53,26 @@ func (f *Findings) Open() ([]*diag.Diagnostic, []string) {
 
 // New puts together what a check of a corpus found, with one finding per mistake.
 func New(c *corpus.Corpus, rules []*check.Rule, out check.Outcome) *Findings {
-	silenced := make([]*diag.Diagnostic, len(out.Suppressed))
-	for i, s := range out.Suppressed {
-		silenced[i] = s.Diagnostic
-	}
+	silenced := source.Map(out.Suppressed, func(s check.Suppressed) *diag.Diagnostic { return s.Diagnostic })
 	return &Findings{Outcome: out.Joined(), Corpus: c, Rules: rules, SuppressedFingerprints: check.Fingerprints(c, silenced)}
 }
 
-// Options are choices about form.
+// Options control the output.
 type Options struct {
 	// Color adds escape sequences to the formats for people.
-	Color bool
+	Color source.Color
 	// Wrap breaks long lines of the text format between words, for a terminal.
 	Wrap bool
 	// Prefix is the path of the corpus in its repository, "" or ending in a
-	// slash. The formats that a forge reads name files from there.
+	// slash. The formats for GitHub and GitLab add it to each path.
 	Prefix string
-	// Whole keeps Markdown from being cut to what GitHub takes for a comment.
+	// Whole turns off the length limit of the Markdown format.
 	Whole bool
-	// Infos shows infos in the formats for people, which else leave them out.
+	// Infos includes infos in the formats for people.
 	Infos bool
 }
 
-// forPeople are the open findings as people read them: errors last, where the terminal
-// stops, and infos only where they are asked for.
+// forPeople returns the open findings with the errors last, so that they stay on the screen.
 func (f *Findings) forPeople(o Options) []*diag.Diagnostic {
 	open, _ := f.Open()
 	var errors, others []*diag.Diagnostic
@@ -93,7 +87,7 @@ func (f *Findings) forPeople(o Options) []*diag.Diagnostic {
 	return append(others, errors...)
 }
 
-// An encoder writes findings whole.
+// An encoder writes findings to a buffered writer, which remembers the first write error.
 type encoder func(io.Writer, *Findings, Options) error
 
 var encoders = map[string]encoder{
@@ -118,7 +112,17 @@ func Write(w io.Writer, format string, f *Findings, o Options) error {
 	if !ok {
 		return fmt.Errorf("no format is named %q%s (formats: %s)", format, check.DidYouMean(format, Formats()), strings.Join(Formats(), ", "))
 	}
-	return encode(w, f, o)
+	buffered := bufio.NewWriter(w)
+	return cmp.Or(encode(buffered, f, o), buffered.Flush())
+}
+
+// UnifiedDiff returns a unified diff of two versions of a file, or "" if they are equal.
+func UnifiedDiff(name, before, after string) string {
+	from, to := "a/"+name, "b/"+name
+	if before == "" {
+		from = "/dev/null"
+	}
+	return strings.TrimPrefix(string(diff.Diff(from, []byte(before), to, []byte(after))), "diff "+from+" "+to+"\n")
 }
 
 // Concise is a finding on one line.
@@ -128,13 +132,10 @@ func Concise(d *diag.Diagnostic) string {
 }
 
 func concise(w io.Writer, f *Findings, o Options) error {
-	var b strings.Builder
 	for _, d := range f.forPeople(o) {
-		b.WriteString(Concise(d))
-		b.WriteByte('\n')
+		fmt.Fprintln(w, Concise(d))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return nil
 }
 
 // Summary is the last line of a check, for stderr: "2 errors and 1 warning in
@@ -158,13 +159,7 @@ func Summary(f *Findings) string {
 	if n := len(f.Diagnostics) - len(open); n > 0 {
 		documents += fmt.Sprintf(" (%d more in the baseline)", n)
 	}
-	switch len(parts) {
-	case 0:
-		return "no findings in " + documents
-	case 1:
-		return parts[0] + " in " + documents
-	}
-	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1] + " in " + documents
+	return cmp.Or(source.List(parts, "and"), "no findings") + " in " + documents
 }
 
 // Statistics is a table of the number of findings for each rule and severity, the

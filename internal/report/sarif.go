@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"io"
 	"net/url"
 	"strings"
@@ -11,66 +12,26 @@ import (
 	"atelier/internal/source"
 )
 
-// The part of SARIF 2.1.0 that findings need. Own structs, since the libraries
-// that write SARIF fill in every default and dozens of empty arrays.
-type sarifLog struct {
-	Schema  string     `json:"$schema"`
-	Version string     `json:"version"`
-	Runs    []sarifRun `json:"runs"`
-}
+// An object is a JSON object that occurs too rarely to need its own type.
+type object = map[string]any
 
-type sarifRun struct {
-	Tool       sarifTool     `json:"tool"`
-	ColumnKind string        `json:"columnKind"`
-	Results    []sarifResult `json:"results"`
-}
-
-type sarifTool struct {
-	Driver sarifDriver `json:"driver"`
-}
-
-type sarifDriver struct {
-	Name  string      `json:"name"`
-	Rules []sarifRule `json:"rules"`
-}
-
-type sarifRule struct {
-	ID                   string             `json:"id"`
-	ShortDescription     sarifText          `json:"shortDescription"`
-	FullDescription      sarifText          `json:"fullDescription"`
-	Help                 sarifMultiformat   `json:"help"`
-	DefaultConfiguration sarifConfiguration `json:"defaultConfiguration"`
-}
-
+// These types are the part of SARIF 2.1.0 that findings need. SARIF libraries would add
+// every default and dozens of empty arrays.
 type sarifText struct {
 	Text string `json:"text"`
 }
 
-type sarifMultiformat struct {
-	Text     string `json:"text"`
-	Markdown string `json:"markdown"`
-}
-
-type sarifConfiguration struct {
-	Level string `json:"level"`
-}
-
 type sarifResult struct {
-	RuleID              string             `json:"ruleId"`
-	RuleIndex           int                `json:"ruleIndex"`
-	Level               string             `json:"level"`
-	Message             sarifText          `json:"message"`
-	Locations           []sarifLocation    `json:"locations"`
-	RelatedLocations    []sarifLocation    `json:"relatedLocations,omitempty"`
-	PartialFingerprints map[string]string  `json:"partialFingerprints"`
-	Fixes               []sarifFix         `json:"fixes,omitempty"`
-	Suppressions        []sarifSuppression `json:"suppressions,omitempty"`
-	BaselineState       string             `json:"baselineState,omitempty"`
-}
-
-type sarifSuppression struct {
-	Kind          string `json:"kind"`
-	Justification string `json:"justification,omitempty"`
+	RuleID              string            `json:"ruleId"`
+	RuleIndex           int               `json:"ruleIndex"`
+	Level               string            `json:"level"`
+	Message             sarifText         `json:"message"`
+	Locations           []sarifLocation   `json:"locations"`
+	RelatedLocations    []sarifLocation   `json:"relatedLocations,omitempty"`
+	PartialFingerprints map[string]string `json:"partialFingerprints"`
+	Fixes               []sarifFix        `json:"fixes,omitempty"`
+	Suppressions        []object          `json:"suppressions,omitempty"`
+	BaselineState       string            `json:"baselineState,omitempty"`
 }
 
 type sarifLocation struct {
@@ -112,19 +73,16 @@ type sarifReplacement struct {
 
 const sarifSchema = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 
-// sarif writes SARIF 2.1.0: one run, every rule with its page as help, every
-// result with its place, the other end, its fingerprint and its fix. Columns
-// count Unicode code points. Suppressed and baselined findings are kept and
-// marked, so that a viewer can show them.
+// sarif writes one run, with the page of each rule as its help. Suppressed and baselined
+// findings are included and marked, so that a viewer can show them.
 func sarif(w io.Writer, f *Findings, o Options) error {
-	run := sarifRun{ColumnKind: "unicodeCodePoints", Results: []sarifResult{}}
-	run.Tool.Driver = sarifDriver{Name: "atelier", Rules: []sarifRule{}}
+	rules, results := []object{}, []sarifResult{}
 	index := map[string]int{}
 	for i, r := range f.Rules {
 		index[r.Name] = i
-		run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{
-			ID: r.Name, ShortDescription: sarifText{r.Summary}, FullDescription: sarifText{flags(r)},
-			Help: sarifMultiformat{Text: r.Page, Markdown: r.Page}, DefaultConfiguration: sarifConfiguration{sarifLevel(r.Severity)},
+		rules = append(rules, object{
+			"id": r.Name, "shortDescription": sarifText{r.Summary}, "fullDescription": sarifText{flags(r)},
+			"help": object{"text": r.Page, "markdown": r.Page}, "defaultConfiguration": object{"level": levelOf(r.Severity, "note")},
 		})
 	}
 	for i, d := range f.Diagnostics {
@@ -134,39 +92,31 @@ func sarif(w io.Writer, f *Findings, o Options) error {
 		} else if f.Baselined != nil {
 			result.BaselineState = "new"
 		}
-		run.Results = append(run.Results, result)
+		results = append(results, result)
 	}
 	for i, s := range f.Suppressed {
 		result := sarifFinding(o.Prefix, s.Diagnostic, f.SuppressedFingerprints[i], index[s.Diagnostic.Rule])
-		result.Suppressions = []sarifSuppression{{Kind: "inSource", Justification: s.Reason}}
-		run.Results = append(run.Results, result)
+		result.Suppressions = []object{{"kind": "inSource", "justification": s.Reason}}
+		results = append(results, result)
 	}
-	return source.WriteJSON(w, sarifLog{Schema: sarifSchema, Version: "2.1.0", Runs: []sarifRun{run}})
+	run := object{"tool": object{"driver": object{"name": "atelier", "rules": rules}}, "columnKind": "unicodeCodePoints", "results": results}
+	return source.WriteJSON(w, struct {
+		Schema  string   `json:"$schema"`
+		Version string   `json:"version"`
+		Runs    []object `json:"runs"`
+	}{sarifSchema, "2.1.0", []object{run}})
 }
 
-// flags is what the page of a rule says that it flags, as one paragraph.
+// flags returns the "What it flags" section of a rule's page as one paragraph.
 func flags(r *check.Rule) string {
 	_, rest, _ := strings.Cut(r.Page, "\n## "+check.Sections[0]+"\n")
 	text, _, _ := strings.Cut(rest, "\n## ")
-	if text = strings.Join(strings.Fields(text), " "); text != "" {
-		return text
-	}
-	return r.Summary
-}
-
-func sarifLevel(s diag.Severity) string {
-	switch s {
-	case diag.Error:
-		return "error"
-	case diag.Warning:
-		return "warning"
-	}
-	return "note"
+	return cmp.Or(source.OneLine(text), r.Summary)
 }
 
 func sarifFinding(prefix string, d *diag.Diagnostic, fingerprint string, index int) sarifResult {
 	r := sarifResult{
-		RuleID: d.Rule, RuleIndex: index, Level: sarifLevel(d.Severity), Message: sarifText{sentence(d)},
+		RuleID: d.Rule, RuleIndex: index, Level: levelOf(d.Severity, "note"), Message: sarifText{sentence(d)},
 		Locations:           []sarifLocation{{PhysicalLocation: sarifPlace(prefix, d.File, d.Span)}},
 		PartialFingerprints: map[string]string{"atelier/v1": fingerprint},
 	}
@@ -181,7 +131,7 @@ func sarifFinding(prefix string, d *diag.Diagnostic, fingerprint string, index i
 	return r
 }
 
-// sentence is message and hint as one text.
+// sentence joins the message and the hint of a finding.
 func sentence(d *diag.Diagnostic) string {
 	if d.Hint == "" {
 		return d.Message
@@ -189,7 +139,7 @@ func sentence(d *diag.Diagnostic) string {
 	return ended(d.Message) + " " + ended(upperFirst(d.Hint))
 }
 
-// ended is a text with a full stop at its end, unless it ends in a mark of its own.
+// ended adds a period to a text that doesn't end with punctuation.
 func ended(text string) string {
 	if r, _ := utf8.DecodeLastRuneInString(text); strings.ContainsRune(".?!…:", r) {
 		return text
@@ -198,8 +148,7 @@ func ended(text string) string {
 }
 
 func sarifPlace(prefix string, file *source.File, span source.Span) *sarifPhysical {
-	region := sarifRange(file, span)
-	return &sarifPhysical{ArtifactLocation: sarifArtifact{sarifURI(prefix + file.Path)}, Region: &region}
+	return &sarifPhysical{sarifArtifact{sarifURI(prefix + file.Path)}, new(sarifRange(file, span))}
 }
 
 func sarifRange(file *source.File, span source.Span) sarifRegion {

@@ -13,25 +13,19 @@ import (
 	"atelier/internal/source"
 )
 
-// The colours of the text format, as SGR codes.
-const (
-	bold    = "1"
-	dim     = "2"
-	red     = "1;31"
-	yellow  = "1;33"
-	blue    = "1;34"
-	cyan    = "36"
-	noColor = ""
-)
+// The colors of the text format, as SGR codes.
+const bold, cyan = "1", "36"
 
-// painter writes text in colour, or plain.
+var severityColors = map[diag.Severity]string{diag.Error: "1;31", diag.Warning: "1;33", diag.Info: "1;34"}
+
+// A painter writes findings in the text format.
 type painter struct {
 	strings.Builder
-	color bool
+	color source.Color
 	wrap  bool
 }
 
-// wrapped is text that starts at a column, with its further lines below an indent.
+// wrapped wraps a text that starts at a column, and indents the following lines.
 func (p *painter) wrapped(text string, column int, indent string) string {
 	if !p.wrap {
 		return text
@@ -39,23 +33,7 @@ func (p *painter) wrapped(text string, column int, indent string) string {
 	return source.Wrap(text, column, indent)
 }
 
-func (p *painter) paint(code, text string) {
-	if !p.color || code == noColor || text == "" {
-		p.WriteString(text)
-		return
-	}
-	p.WriteString("\x1b[" + code + "m" + text + "\x1b[0m")
-}
-
-func severityColor(s diag.Severity) string {
-	switch s {
-	case diag.Error:
-		return red
-	case diag.Warning:
-		return yellow
-	}
-	return blue
-}
+func (p *painter) paint(code, text string) { p.WriteString(p.color.Paint(code, text)) }
 
 // text is the format for people: the place, what is wrong, the line with the
 // part underlined, the other end, and what to do.
@@ -76,7 +54,7 @@ func (p *painter) finding(d *diag.Diagnostic) {
 	place := fmt.Sprintf("%s:%d:%d", printable(d.File.Path), at.Line, at.Column)
 	p.paint(bold, place)
 	p.WriteString(": ")
-	p.paint(severityColor(d.Severity), d.Severity.String())
+	p.paint(severityColors[d.Severity], d.Severity.String())
 	p.WriteString("[" + d.Rule + "]: ")
 	column := columns(place + ": " + d.Severity.String() + "[" + d.Rule + "]: ")
 	p.paint(bold, p.wrapped(printable(d.Message), column, "    "))
@@ -91,7 +69,7 @@ func (p *painter) finding(d *diag.Diagnostic) {
 			margin = max(margin, len(fmt.Sprint(r.File.Line(r.Span.Start))))
 		}
 	}
-	p.excerpt(d.File, d.Span, margin, severityColor(d.Severity), '^', "")
+	p.excerpt(d.File, d.Span, margin, severityColors[d.Severity], '^', "")
 	for _, r := range d.Related {
 		if r.File != d.File || d.File.Size() == 0 {
 			place := r.File.Position(r.Span.Start)
@@ -119,8 +97,8 @@ func (p *painter) note(margin int, label, message string) {
 	p.WriteString(": " + p.wrapped(message, column, strings.Repeat(" ", column)) + "\n")
 }
 
-// excerpt prints the line of a span with a mark under it. A span that goes on is
-// marked on its second line too, or, where it has more, said to go on.
+// excerpt prints and underlines a span of one or two lines. For a longer span, it prints
+// the first line and the number of the last line.
 func (p *painter) excerpt(file *source.File, span source.Span, margin int, code string, mark byte, message string) {
 	if file.Size() == 0 {
 		if message != "" {
@@ -154,7 +132,7 @@ func (p *painter) marked(e source.Excerpt, margin int, code string, mark byte, m
 	p.paint(cyan, fmt.Sprintf("%*d | ", margin, e.Line))
 	p.WriteString(printable(e.Text) + "\n")
 	p.paint(cyan, strings.Repeat(" ", margin)+" | ")
-	p.WriteString(pad(e.Text[:e.Start]))
+	p.WriteString(strings.Repeat(" ", columns(e.Text[:e.Start])))
 	p.paint(code, strings.Repeat(string(mark), max(1, columns(e.Text[e.Start:e.End]))))
 	if message != "" {
 		p.paint(code, " "+message)
@@ -162,8 +140,7 @@ func (p *painter) marked(e source.Excerpt, margin int, code string, mark byte, m
 	p.WriteByte('\n')
 }
 
-// cut shortens a line that does not fit around the part to underline, which
-// itself is cut where it is longer.
+// cut shortens a long line, and keeps as much of the underlined part as fits.
 func cut(e source.Excerpt, room int) source.Excerpt {
 	if forward(e.Text, 0, room) == len(e.Text) { // the line may be very long
 		return e
@@ -188,7 +165,7 @@ func cut(e source.Excerpt, room int) source.Excerpt {
 	return out
 }
 
-// back is the offset that lies at most so many cells before another.
+// back moves an offset back by at most a number of terminal cells.
 func back(s string, at, cells int) int {
 	for at > 0 {
 		r, n := utf8.DecodeLastRuneInString(s[:at])
@@ -200,7 +177,7 @@ func back(s string, at, cells int) int {
 	return at
 }
 
-// forward is the offset that lies at most so many cells behind another.
+// forward moves an offset forward by at most a number of terminal cells.
 func forward(s string, at, cells int) int {
 	for at < len(s) {
 		r, n := utf8.DecodeRuneInString(s[at:])
@@ -212,24 +189,17 @@ func forward(s string, at, cells int) int {
 	return at
 }
 
-// printable replaces control characters, which could move the cursor of a
-// terminal or hide text, and tabs by a space.
+// printable replaces tabs with spaces, and harmful characters with a placeholder.
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '\t':
 			return ' '
-		case hidden(r):
+		case source.Harmful(r):
 			return '\uFFFD'
 		}
 		return r
 	}, s)
-}
-
-// hidden reports whether a character could move the cursor or turn the direction
-// of text round.
-func hidden(r rune) bool {
-	return unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r)
 }
 
 // columns is the number of terminal cells that text takes.
@@ -241,14 +211,10 @@ func columns(s string) int {
 	return n
 }
 
-// cellsOf is the number of terminal cells that a character takes: wide East Asian
-// ones and emoji two, combining marks and joiners none. Control characters, which
-// are printed as a sign for them, take one.
+// cellsOf returns the width of a character in a terminal. Harmful characters have the
+// width of their placeholder.
 func cellsOf(r rune) int {
-	switch {
-	case unicode.In(r, unicode.Mn, unicode.Me):
-		return 0
-	case unicode.Is(unicode.Cf, r) && !hidden(r):
+	if unicode.In(r, unicode.Mn, unicode.Me, unicode.Cf) && !source.Harmful(r) {
 		return 0
 	}
 	switch width.LookupRune(r).Kind() {
@@ -257,5 +223,3 @@ func cellsOf(r rune) int {
 	}
 	return 1
 }
-
-func pad(s string) string { return strings.Repeat(" ", columns(s)) }

@@ -9,6 +9,7 @@ import (
 	"atelier/internal/diag"
 	"atelier/internal/matrix"
 	"atelier/internal/parse"
+	"atelier/internal/review"
 )
 
 var generatedStale = &check.Rule{
@@ -17,8 +18,27 @@ var generatedStale = &check.Rule{
 	Summary:  "a generated block is outdated",
 	Run: func(p *check.Pass) {
 		staleMatrix(p)
-		staleChecklists(p)
+		for _, b := range review.Blocks(p.Corpus) {
+			if b.Stale() {
+				p.Report(staleAt(b, b.Differences()[0], "atelier review update"))
+			}
+		}
 	},
+}
+
+// staleAt returns the finding for an outdated row of a block.
+func staleAt(b *matrix.Block, row matrix.Difference, command string) *diag.Diagnostic {
+	message := "the row “" + row.Have + "” should be “" + row.Want + "”"
+	switch {
+	case row.Have == row.Want:
+		message = "its blank lines were changed"
+	case row.Have == "":
+		message = "the row “" + row.Want + "” is missing"
+	case row.Want == "":
+		message = "the row “" + row.Have + "” no longer belongs in it"
+	}
+	return diag.At(b.Document.File, row.Span, b.Name).About(".").Say("the block “%s” is outdated: %s", b.Name, message).
+		Help("run %s", command).Correct("rewrite the block", b.Span, b.Want)
 }
 
 func staleMatrix(p *check.Pass) {
@@ -36,15 +56,9 @@ func staleMatrix(p *check.Pass) {
 // staleRows reports each row of a block of the matrix that differs from what it should
 // be. They are parts of one finding, of which errors in a domain withhold its rows.
 func staleRows(p *check.Pass, b *matrix.Block, domains map[string]*corpus.Domain) {
-	differences := b.Differences()
-	if len(differences) == 0 { // in blank lines alone
-		at, have, want := b.FirstDifference()
-		p.Report(staleAt(b, at, have, want, "atelier matrix"))
-		return
-	}
-	for _, row := range differences {
+	for _, row := range b.Differences() {
 		name, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(row.Want, row.Have), "| "), " |")
-		d := staleAt(b, row.Span, row.Have, row.Want, "atelier matrix")
+		d := staleAt(b, row, "atelier matrix")
 		d.Target, d.Group = b.Name+" "+name, b.Name+" of "+b.Document.Path
 		// A row is made from the domain that it starts with, as in “messaging P4 Title”, and
 		// others from all domains. So is every row if there is no core document, since the
