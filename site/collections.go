@@ -16,47 +16,47 @@ import (
 // collections lists the pages that gather something from all documents.
 func (s *builder) collections() []page {
 	var out []page
-	of := func(d *corpus.Domain, url, title string, render func(*builder) (view, error)) {
+	of := func(d *corpus.Domain, url string, render func(*builder) (view, error)) {
 		if url != "" {
-			out = append(out, page{url: url, source: "the page " + url, title: title, domain: d, render: render})
+			out = append(out, page{url: url, source: "the page " + url, domain: d, render: render})
 		}
 	}
-	add := func(url, title string, render func(*builder) (view, error)) { of(nil, url, title, render) }
-	add(s.index.Domains, "Domains", (*builder).domainsPage)
-	add(s.index.Checklists, "Review a change", (*builder).reviewPage)
-	add(s.index.AntiPatterns, "Anti-patterns", func(s *builder) (view, error) { return s.antiPatternsPage(s.index.AntiPatterns), nil })
+	add := func(url string, render func(*builder) (view, error)) { of(nil, url, render) }
+	add(s.index.Domains, (*builder).domainsPage)
+	add(s.index.Checklists, (*builder).reviewPage)
+	add(s.index.AntiPatterns, func(s *builder) (view, error) { return s.antiPatternsPage(s.index.AntiPatterns), nil })
 	if s.corpus.Divided() {
 		patterns := s.patternCounts()
 		for _, d := range s.corpus.Domains {
 			if patterns[d] > 0 {
 				page := s.corpus.GatheredPage(s.index.AntiPatterns, d)
-				of(d, page, "Anti-patterns of "+domainTitle(d), func(s *builder) (view, error) { return s.antiPatternsPage(page), nil })
+				of(d, page, func(s *builder) (view, error) { return s.antiPatternsPage(page), nil })
 			}
 			page := s.corpus.GatheredPage(s.index.Checklists, d)
-			of(d, page, "Review a change: "+domainTitle(d), func(s *builder) (view, error) { return s.reviewOf(page, d), nil })
+			of(d, page, func(s *builder) (view, error) { return s.reviewOf(page, d), nil })
 		}
 	}
-	add(s.changesURL(), "Changes", (*builder).changesPage)
-	add(s.index.Decisions, "Decisions", func(s *builder) (view, error) {
+	add(s.changesURL(), (*builder).changesPage)
+	add(s.index.Decisions, func(s *builder) (view, error) {
 		return s.registerOf(s.index.Decisions, "Decisions", func(k corpus.RegisterKind) bool { return k == corpus.Decisions }), nil
 	})
-	add(s.index.IDs, "Requirements and ideas", func(s *builder) (view, error) {
+	add(s.index.IDs, func(s *builder) (view, error) {
 		return s.registerOf(s.index.IDs, "Requirements and ideas", func(k corpus.RegisterKind) bool { return k != corpus.Decisions }), nil
 	})
-	add(s.index.Phases, "Phases", (*builder).phasesPage)
+	add(s.index.Phases, (*builder).phasesPage)
 	for _, g := range s.galleries() {
-		add(g.url, g.title, func(s *builder) (view, error) { return s.galleryIndex(g), nil })
+		add(g.url, func(s *builder) (view, error) { return s.galleryIndex(g), nil })
 		for _, d := range s.corpus.Domains {
 			if g.has(d) {
-				of(d, s.corpus.PartPage(g.url, d), g.title+" of "+domainTitle(d), func(s *builder) (view, error) { return s.galleryPart(g, d), nil })
+				of(d, s.corpus.PartPage(g.url, d), func(s *builder) (view, error) { return s.galleryPart(g, d), nil })
 			}
 		}
 	}
 	for _, d := range s.corpus.Domains {
-		of(d, d.PrintPage(), domainTitle(d)+" (print version)", func(s *builder) (view, error) { return s.printDomain(d), nil })
+		of(d, d.PrintPage(), func(s *builder) (view, error) { return s.printDomain(d), nil })
 	}
 	if coverage := s.corpus.CoveragePage(); len(s.corpus.Domains) > 0 && !s.corpus.HasDocumentAt(coverage) {
-		add(coverage, "Coverage", (*builder).coveragePage)
+		add(coverage, (*builder).coveragePage)
 	}
 	return out
 }
@@ -99,13 +99,9 @@ func (g gallery) size(d *corpus.Domain) int {
 		case "violation":
 			n += len(doc.StatedViolations())
 		case "example":
-			n += len(doc.Fences)
+			n += doc.Counts().Code
 		default:
-			for _, t := range doc.Tables {
-				if corpus.IsComparison(t) {
-					n++
-				}
-			}
+			n += doc.Counts().Comparisons
 		}
 	}
 	return n
@@ -189,7 +185,7 @@ func (s *builder) violationsOf(d *corpus.Domain, url string) []exhibit {
 				order = append(order, p)
 			}
 			fmt.Fprintf(lists[p], "<li><span>%s</span><span class=\"by\"><a href=\"%s\">%s</a></span></li>\n", s.violationText(v, url),
-				relative(url, s.documentURL(doc), s.rowID(doc, v.Row.Span.Start)), template.HTMLEscapeString(s.titleFrom(doc, d)))
+				relative(url, s.documentURL(doc), s.rowID(doc, v.Span.Start)), template.HTMLEscapeString(s.titleFrom(doc, d)))
 		}
 	}
 	s.inOrder(order, d)
@@ -247,7 +243,7 @@ func (s *builder) comparisonsOf(d *corpus.Domain, url string) []exhibit {
 	var out []exhibit
 	for _, doc := range d.Documents {
 		for _, t := range doc.Tables {
-			if corpus.IsComparison(t) {
+			if t.IsComparison() {
 				e := s.exhibitOf(doc, t.Section, s.outline(doc).tables[t.Span.Start], t.Span.Start, url)
 				e.Group = row{Text: s.titleFrom(doc, d), URL: relative(url, s.documentURL(doc), "")}
 				out = append(out, e)
@@ -290,18 +286,10 @@ func (s *builder) introduction(d *corpus.Document, sec *parse.Section, before in
 	return "<p>" + s.prose(d, last, url) + "</p>\n"
 }
 
-// around is a section with those around it, the innermost first.
-func (s *builder) around(d *corpus.Document, sec *parse.Section) []*parse.Section {
-	if sec == nil {
-		return nil
-	}
-	return append([]*parse.Section{sec}, s.outline(d).parents[sec]...)
-}
-
 // ruleOf is the first rule that a section, or one around it, defines or names in its
 // heading; nil if there is none.
 func (s *builder) ruleOf(d *corpus.Document, sec *parse.Section) *corpus.Principle {
-	for _, sec := range s.around(d, sec) {
+	for ; sec != nil; sec = sec.Parent {
 		if d.Domain != nil && d == d.Domain.First {
 			for _, p := range d.Domain.Principles {
 				if p.Section == sec {

@@ -161,7 +161,7 @@ func (s *builder) frame(url, name, kind, title, section string) *frame {
 		url: url, Template: name, Kind: kind, Title: title, Name: title,
 		Site: s.options.Title, Root: rootOf(url), Home: relative(url, corpus.HomePage, ""), Canonical: s.canonical(url),
 		Policy: policy, Feed: s.hasFeed(), Placeholder: s.placeholder(),
-		Bar: s.bar(url, section), Foot: s.foot(url), Menu: s.menu(rootOf(url)), Built: s.lastChange(),
+		Bar: s.bar(url, section), Foot: s.foot(url), Menu: s.menu(rootOf(url)), Built: s.built(),
 	}
 }
 

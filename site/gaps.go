@@ -17,15 +17,11 @@ func (s *builder) gaps(page string) []homeGroup {
 	}
 	sections := homeGroup{Title: "Rules that a document applies but has no section for"}
 	for _, d := range s.corpus.Documents {
-		if d.Header == nil || d.Kind != corpus.KindDerived {
-			continue
-		}
-		for _, m := range d.Header.Primary {
-			ref := d.Reference(m)
-			if ref == nil || ref.Principle == nil || slices.ContainsFunc(s.corpus.SectionsOf(ref.Principle), func(a *corpus.AnnotatedSection) bool { return a.Document == d }) {
+		for _, p := range d.Applied {
+			if slices.ContainsFunc(s.corpus.SectionsOf(p), func(a *corpus.AnnotatedSection) bool { return a.Document == d }) {
 				continue
 			}
-			sections.Rows = append(sections.Rows, row{Text: s.titleFrom(d, d.Domain) + ": " + brief(ref.Principle.Title), URL: relative(page, ref.Principle.Page(), "")})
+			sections.Rows = append(sections.Rows, row{Text: s.titleFrom(d, d.Domain) + ": " + brief(p.Title), URL: relative(page, p.Page(), "")})
 		}
 	}
 	return slices.DeleteFunc([]homeGroup{patterns, sections}, func(g homeGroup) bool { return len(g.Rows) == 0 })

@@ -153,17 +153,17 @@ func (s *builder) homeChain() *chain {
 	if core := s.corpus.CoreByNumber(first); core != nil {
 		c.Core = row{Text: brief(core.Title), URL: escapePath(core.Page())}
 	}
-	c.Reason = reasonOf(best, first)
+	c.Reason = best.Reason(first)
 	kept := s.corpus.SectionsOf(best)[0]
 	for _, sec := range s.corpus.SectionsOf(best) {
-		if s.showsOf(sec.Document, sec.Section) != "" {
+		if showsOf(sec.Section) != "" {
 			kept = sec
 			break
 		}
 	}
 	c.Kept = row{Text: brief(kept.Title), URL: relative("", s.documentURL(kept.Document), s.headingAnchor(kept.Document, kept.Section))}
 	c.In = shortTitle(kept.Document)
-	if shows := s.showsOf(kept.Document, kept.Section); shows != "" {
+	if shows := showsOf(kept.Section); shows != "" {
 		c.In += ", with " + article(shows)
 	}
 	return c

@@ -6,6 +6,7 @@ import (
 
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // definition is what a heading defines on the site.
@@ -20,11 +21,11 @@ func (s *builder) identify(d *corpus.Document) *identified {
 // identified are the ids of a document beside those of its headings.
 type identified struct {
 	rows     map[int]string // of rows that other pages link to, by offset
-	sections map[*parse.Section]definition
+	sections map[source.Span]definition
 }
 
 func (s *plan) newIdentified(d *corpus.Document) *identified {
-	out := &identified{map[int]string{}, map[*parse.Section]definition{}}
+	out := &identified{map[int]string{}, map[source.Span]definition{}}
 	given := map[string]bool{}
 	free := func(id string) bool { // the first that asks for an id has it
 		_, taken := d.Anchors.Lookup(id)
@@ -32,21 +33,21 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 		given[id] = true
 		return !taken
 	}
-	row := func(row *parse.Row, id string) {
-		if row != nil && free(id) {
-			out.rows[row.Span.Start] = id
+	row := func(row source.Span, id string) {
+		if free(id) {
+			out.rows[row.Start] = id
 		}
 	}
 	section := func(sec *parse.Section, def definition) {
 		if !free(def.short) {
 			def.short = ""
 		}
-		out.sections[sec] = def
+		out.sections[sec.Span] = def
 	}
 	if d.Domain == nil {
 		for _, a := range s.corpus.AntiPatterns {
 			if a.Document == d && s.corpus.AntiPattern(a.ID) == a {
-				row(a.Row, a.ID)
+				row(a.Row.Span, a.ID)
 			}
 		}
 		for _, r := range s.corpus.Registers {
@@ -55,7 +56,7 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 			}
 			for _, e := range r.Entries {
 				if s.corpus.Entry(e.ID) == e {
-					row(e.Row, strings.ToLower(e.ID))
+					row(e.Row.Span, strings.ToLower(e.ID))
 				}
 			}
 		}
@@ -63,7 +64,7 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 	if d.Domain != nil && d.Domain.First == d {
 		for _, p := range d.Domain.Principles {
 			if p.Row != nil {
-				row(p.Row.Row, "trace-"+p.Anchor())
+				row(p.Row.Span, "trace-"+p.Anchor())
 			}
 			if d.Domain.Principle(p.Number) == p {
 				section(p.Section, definition{p.Anchor(), p.Page()})
@@ -71,12 +72,12 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 		}
 	}
 	for _, sec := range d.Sections {
-		if _, defines := out.sections[sec]; !defines && sec.Annotation.Len() > 0 {
+		if _, defines := out.sections[sec.Span]; !defines && sec.Annotation.Len() > 0 {
 			section(sec, definition{short: parse.Slug(sec.Title)})
 		}
 	}
 	for i, v := range d.Violations {
-		row(v.Row, violationID(i))
+		row(v.Span, violationID(i))
 	}
 	if d == s.corpus.Core {
 		for _, core := range s.corpus.Cores {
@@ -101,12 +102,12 @@ func (s *builder) rowID(d *corpus.Document, start int) string {
 
 // shortAnchor is the id, beside GitHub's, of a heading that defines something.
 func (s *builder) shortAnchor(d *corpus.Document, sec *parse.Section) string {
-	return s.identify(d).sections[sec].short
+	return s.identify(d).sections[sec.Span].short
 }
 
 // definitionPage is the page of what a heading defines, or "".
 func (s *builder) definitionPage(d *corpus.Document, sec *parse.Section) string {
-	return s.identify(d).sections[sec].page
+	return s.identify(d).sections[sec.Span].page
 }
 
 // definedTitle is where the title of what a heading defines begins, 0 if it defines

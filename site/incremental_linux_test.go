@@ -1,7 +1,6 @@
 package site
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"maps"
@@ -20,10 +19,9 @@ import (
 	"atelier/internal/corpustest"
 )
 
-// TestIncremental edits a corpus at random, as people do while a preview runs,
-// and holds that what one loader makes of it after each edit equals, byte for
-// byte, what is made from nothing: the pages of every state, or its error. The
-// file system tells versions by a clock that often stands still.
+// TestIncremental edits a corpus at random, as people do while a preview runs. After each edit,
+// the preview must equal a new build in parts, byte for byte. The clock of the file system
+// often doesn't move between two edits.
 func TestIncremental(t *testing.T) {
 	steps := 60
 	if testing.Short() {
@@ -38,7 +36,7 @@ func TestIncremental(t *testing.T) {
 				edit := e.edit()
 				did[strings.SplitN(edit, " ", 2)[0]]++
 				got, gotErr := e.site(&loader)
-				want, wantErr := e.site(new(corpus.Loader))
+				want, wantErr := e.site(&corpus.Loader{Limit: 1, Backlinks: true})
 				if fmt.Sprint(gotErr) != fmt.Sprint(wantErr) {
 					t.Fatalf("step %d (%s): the error is %v, from nothing %v", step, edit, gotErr, wantErr)
 				}
@@ -52,21 +50,6 @@ func TestIncremental(t *testing.T) {
 			}
 		})
 	}
-}
-
-func difference(got, want []File) string {
-	if len(got) != len(want) {
-		return fmt.Sprintf("%d files, from nothing %d", len(got), len(want))
-	}
-	for i := range want {
-		if got[i].Path != want[i].Path {
-			return fmt.Sprintf("the file %s, from nothing %s", got[i].Path, want[i].Path)
-		}
-		if !bytes.Equal(got[i].Content, want[i].Content) {
-			return got[i].Path + " is not what it is from nothing"
-		}
-	}
-	return ""
 }
 
 // edited is a corpus that is edited.
@@ -239,6 +222,8 @@ func (e *edited) build(loader *corpus.Loader) ([]File, error) {
 			return nil, err
 		}
 	}
+	in := check.Inspect(rules.All(), nil)
+	loader.Part = in.Part
 	c, err := loader.Load(context.Background(), e.fsys, cfg)
 	if err != nil {
 		return nil, err
@@ -247,5 +232,5 @@ func (e *edited) build(loader *corpus.Loader) ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.WithFindings(check.Check(c, rules.All(), check.Options{}).Diagnostics).Files()
+	return s.WithFindings(in.Outcome(c, check.Options{}).Diagnostics).Files()
 }

@@ -27,8 +27,6 @@ type outline struct {
 	levels map[int]int
 	// depths are the same, of sections.
 	depths map[*parse.Section]int
-	// parents are the sections around each section, the innermost first.
-	parents map[*parse.Section][]*parse.Section
 	// ids are those that raw HTML sets, by the place of its tags.
 	ids map[int][]string
 	// first is the first paragraph of each section.
@@ -42,27 +40,25 @@ type outline struct {
 // The id of a heading is in lower case, and a tag in a document may not set one.
 const ownID = "A-"
 
-// outline is the outline of a document.
-func (s *builder) outline(d *corpus.Document) *outline { return s.outlines[d]() }
+// outline returns the outline of an open document.
+func (s *builder) outline(d *corpus.Document) *outline {
+	o := s.outlines[d]()
+	if s.held != nil {
+		s.held.LoadOrStore(o, true)
+	}
+	return o
+}
 
 func (s *builder) newOutline(d *corpus.Document) *outline {
 	o := &outline{
 		sections: map[int]*parse.Section{}, links: map[int]*parse.Link{}, blocks: map[int]ast.Node{},
 		tables: map[int]ast.Node{}, code: map[int]ast.Node{},
 		levels: map[int]int{}, depths: map[*parse.Section]int{},
-		parents: map[*parse.Section][]*parse.Section{}, first: map[*parse.Section]*parse.Block{},
+		first: map[*parse.Section]*parse.Block{},
 	}
 	o.tree, o.marks = d.Tree(), s.marksOf(d)
-	var open []*parse.Section
 	for _, sec := range d.Sections {
 		o.sections[sec.Span.Start] = sec
-		for len(open) > 0 && open[len(open)-1].Level >= sec.Level {
-			open = open[:len(open)-1]
-		}
-		for i := len(open) - 1; i >= 0; i-- {
-			o.parents[sec] = append(o.parents[sec], open[i])
-		}
-		open = append(open, sec)
 	}
 	for _, l := range d.Links {
 		o.links[l.At] = l
@@ -121,7 +117,7 @@ func titleOf(d *corpus.Document) (title *parse.Section, untitled bool) {
 
 // inText is a section of a document, nil if its heading is the title.
 func inText(d *corpus.Document, sec *parse.Section) *parse.Section {
-	if title, _ := titleOf(d); sec == title {
+	if title, _ := titleOf(d); sec != nil && title != nil && sec.Span == title.Span {
 		return nil
 	}
 	return sec

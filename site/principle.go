@@ -2,13 +2,13 @@ package site
 
 import (
 	"cmp"
+	"html"
 	"html/template"
 	"slices"
 	"strings"
 
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
-	"atelier/internal/review"
 	"atelier/internal/source"
 )
 
@@ -113,7 +113,7 @@ func contentsOf(v *principlePage) []row {
 func (s *builder) statement(p *corpus.Principle, url string) template.HTML {
 	d := p.Domain.First
 	numbers := p.CoreNumbers()
-	whole := len(numbers) > 0 && !slices.ContainsFunc(numbers, func(n int) bool { return reasonOf(p, n) == "" })
+	whole := len(numbers) > 0 && !slices.ContainsFunc(numbers, func(n int) bool { return p.Reason(n) == "" })
 	for _, b := range d.Blocks {
 		if whole && p.Statement.Contains(b.Span.Start) && strings.HasPrefix(b.Prose.Text, "Why: This derives from ") && strings.HasSuffix(b.Prose.Text, ").") {
 			return s.part(d, source.Span{Start: p.Statement.Start, End: b.Span.Start}, url) + s.part(d, source.Span{Start: b.Span.End, End: p.Statement.End}, url)
@@ -123,7 +123,7 @@ func (s *builder) statement(p *corpus.Principle, url string) template.HTML {
 }
 
 func (s *plan) statementText(d *corpus.Document, span source.Span) string {
-	for _, b := range d.Blocks {
+	for _, b := range d.Text().Blocks {
 		if span.Contains(b.Span.Start) {
 			return b.Prose.Text
 		}
@@ -136,7 +136,7 @@ func (s *plan) statementText(d *corpus.Document, span source.Span) string {
 func (s *builder) because(p *corpus.Principle, url string) []row {
 	cells := map[int]row{}
 	for i, n := range p.CoreNumbers() {
-		r := row{Text: s.coreName(n), URL: relative(url, s.matrixURL(), ""), Reason: reasonOf(p, n), Class: "o"}
+		r := row{Text: s.coreName(n), URL: relative(url, s.matrixURL(), ""), Reason: p.Reason(n), Class: "o"}
 		if i == 0 {
 			r.Class = "p"
 		}
@@ -158,19 +158,6 @@ func (s *builder) because(p *corpus.Principle, url string) []row {
 	return out
 }
 
-// reasonOf is what a principle's statement says in parentheses after a core, or "".
-func reasonOf(p *corpus.Principle, number int) string {
-	for _, m := range p.Definition.Cores {
-		if m.Number != number {
-			continue
-		}
-		if start, end := m.Parenthesis(); end > start {
-			return m.Block.Prose.Text[start:end]
-		}
-	}
-	return ""
-}
-
 // keeps are the sections about a rule, by document.
 func (s *builder) keeps(p *corpus.Principle, url string) groupedRows {
 	var out groupedRows
@@ -183,7 +170,7 @@ func (s *builder) keeps(p *corpus.Principle, url string) groupedRows {
 		}
 		out.Count++
 		out.Groups[i].Entries = append(out.Groups[i].Entries, keepRow{
-			brief(sec.Title), relative(url, s.documentURL(sec.Document), s.headingAnchor(sec.Document, sec.Section)), s.showsOf(sec.Document, sec.Section),
+			brief(sec.Title), relative(url, s.documentURL(sec.Document), s.headingAnchor(sec.Document, sec.Section)), showsOf(sec.Section),
 		})
 	}
 	return out
@@ -205,15 +192,12 @@ func (s *plan) titleFrom(d *corpus.Document, from *corpus.Domain) string {
 }
 
 // showsOf says whether a section has comparison tables and examples.
-func (s *builder) showsOf(d *corpus.Document, sec *parse.Section) string {
-	within := func(other *parse.Section) bool {
-		return other != nil && (other == sec || slices.Contains(s.outline(d).parents[other], sec))
-	}
+func showsOf(sec *parse.Section) string {
 	var out []string
-	if slices.ContainsFunc(d.Tables, func(t *parse.Table) bool { return corpus.IsComparison(t) && within(t.Section) }) {
+	if sec.HasComparison {
 		out = append(out, "table")
 	}
-	if slices.ContainsFunc(d.Fences, func(f *parse.Fence) bool { return within(f.Section) }) {
+	if sec.HasCode {
 		out = append(out, "example")
 	}
 	return strings.Join(out, ", ")
@@ -230,7 +214,13 @@ func (s *builder) breaks(p *corpus.Principle, url string) groupedBreaks {
 			out.Groups = append(out.Groups, breakGroup{Title: title})
 		}
 		out.Count++
-		out.Groups[i].Entries = append(out.Groups[i].Entries, breakRow{s.violationText(v, url), s.patternOf(v.Document, v.Row, url)})
+		entry := breakRow{Pattern: s.patternOf(v, url)}
+		if v.Document.Domain == p.Domain {
+			entry.HTML = s.violationText(v.Opened(), url)
+		} else {
+			entry.HTML = s.plainViolation(v)
+		}
+		out.Groups[i].Entries = append(out.Groups[i].Entries, entry)
 	}
 	return out
 }
@@ -238,41 +228,48 @@ func (s *builder) breaks(p *corpus.Principle, url string) groupedBreaks {
 // violationText is the first cell of a violation with its code and links. The id of an
 // anti-pattern is left out, because its name is beside the text.
 func (s *builder) violationText(v *corpus.Violation, url string) template.HTML {
-	if len(v.Cells) == 0 {
-		return template.HTML(template.HTMLEscapeString(v.Text))
+	var clip source.Span
+	if start, end := s.withoutPattern(v); end-start < len(v.Text) {
+		prose := v.Cells[0].Prose
+		at := strings.Index(prose.Text, v.Text)
+		clip = prose.Span(at+start, at+end)
 	}
-	text := s.prose(v.Document, v.Cells[0], url)
-	if clip := s.withoutPattern(v.Document, v.Row); clip.Len() > 0 {
-		text = s.passage(v.Document, v.Cells[0], clip, url)
-	}
-	return capital(text)
+	return capital(s.passage(v.Document, v.Cells[0], clip, url))
 }
 
-// withoutPattern is the part of a violation beside the id of the anti-pattern that it
-// is: after "id: " or before " (id)". It is empty if there is none.
-func (s *builder) withoutPattern(d *corpus.Document, r *parse.Row) source.Span {
-	id := s.items().patterns[review.Source{Path: d.Path, Line: d.File.Line(r.Span.Start)}]
-	if id == "" || s.index.AntiPatterns == "" || len(r.Cells) == 0 {
-		return source.Span{}
+// plainViolation is like violationText, but without links, so the document may be closed.
+func (s *builder) plainViolation(v *corpus.Violation) template.HTML {
+	var b strings.Builder
+	start, end := s.withoutPattern(v)
+	for _, code := range v.Code {
+		if start <= code.Start && code.End <= end {
+			b.WriteString(html.EscapeString(v.Text[start:code.Start]) + "<code>" + html.EscapeString(v.Text[code.Start:code.End]) + "</code>")
+			start = code.End
+		}
 	}
-	prose := r.Cells[0].Prose
-	if _, ok := strings.CutPrefix(prose.Text, id+": "); ok {
-		return prose.Span(len(id)+len(": "), len(prose.Text))
+	return capital(template.HTML(b.String() + html.EscapeString(v.Text[start:end])))
+}
+
+// withoutPattern returns the part of a violation's text after "id: " or before " (id)", if
+// the violation is an anti-pattern.
+func (s *builder) withoutPattern(v *corpus.Violation) (start, end int) {
+	switch id := s.corpus.AntiPatternOf(v); {
+	case id == "":
+	case strings.HasPrefix(v.Text, id+": "):
+		return len(id + ": "), len(v.Text)
+	default:
+		return 0, len(strings.TrimSuffix(v.Text, " ("+id+")"))
 	}
-	if before, ok := strings.CutSuffix(prose.Text, " ("+id+")"); ok {
-		return prose.Span(0, len(before))
-	}
-	return source.Span{}
+	return 0, len(v.Text)
 }
 
 // capital starts a text that begins with a word in upper case.
 func capital(text template.HTML) template.HTML { return template.HTML(upperFirst(string(text))) }
 
 // patternOf is the anti-pattern that a row of violations is, or nil.
-func (s *builder) patternOf(d *corpus.Document, r *parse.Row, url string) *row {
-	id := s.items().patterns[review.Source{Path: d.Path, Line: d.File.Line(r.Span.Start)}]
-	a := s.corpus.AntiPattern(id)
-	if a == nil || s.index.AntiPatterns == "" {
+func (s *builder) patternOf(v *corpus.Violation, url string) *row {
+	a := s.corpus.AntiPattern(s.corpus.AntiPatternOf(v))
+	if a == nil {
 		return nil
 	}
 	return &row{Text: strings.ToLower(patternName(a)), URL: relative(url, s.patternPage(a), a.ID)}
@@ -387,7 +384,7 @@ func (s *builder) coreSide(url string) *side {
 func (s *builder) follow(v *corePage, core *corpus.Core, url string) {
 	for _, p := range s.corpus.DerivedFrom(core) {
 		v.Count++
-		r := row{Text: brief(p.Title), URL: relative(url, p.Page(), ""), Reason: reasonOf(p, core.Number), Class: "o"}
+		r := row{Text: brief(p.Title), URL: relative(url, p.Page(), ""), Reason: p.Reason(core.Number), Class: "o"}
 		if p.CoreNumbers()[0] == core.Number {
 			r.Class = "p"
 			v.First++

@@ -2,6 +2,7 @@ package site
 
 import (
 	"cmp"
+	"context"
 	"encoding/xml"
 	"fmt"
 	"io"
@@ -19,7 +20,7 @@ func (s *builder) furtherFiles() []page {
 	out = append(out,
 		page{url: corpus.LLMsFile, source: "the index for language models", write: (*builder).llms},
 		page{url: corpus.LLMsFullFile, source: "all documents in one file", write: (*builder).llmsFull},
-		page{url: corpus.ModelFile, source: "the model", write: (*builder).model},
+		page{url: corpus.ModelFile, source: "the model", write: func(s *builder, w io.Writer) error { return s.model(context.Background(), w) }},
 	)
 	out = append(out, s.shortAddresses()...)
 	return append(out, s.aliases()...)

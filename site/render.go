@@ -301,7 +301,7 @@ func (r *renderer) fence(n *ast.FencedCodeBlock) {
 
 func (r *renderer) code(language, text string) {
 	name := languageName(language)
-	if language == diagramLanguage {
+	if language == corpus.DiagramLanguage {
 		// The script draws it; without one, the source is readable.
 		fmt.Fprintf(&r.out, `<figure class="code diagram" data-script="%s"><pre tabindex="0" role="group" aria-label="Diagram">%s</pre></figure>`+"\n",
 			relative(r.page, diagramScript, ""), html.EscapeString(strings.TrimSuffix(text, "\n")))
@@ -313,11 +313,8 @@ func (r *renderer) code(language, text string) {
 	r.out.WriteString("</code></pre></figure>\n")
 }
 
-// Diagrams are drawn by a script that only pages with one load.
-const (
-	diagramLanguage = "mermaid"
-	diagramScript   = "assets/mermaid.min.js"
-)
+// diagramScript draws diagrams. Only pages with a diagram load it.
+const diagramScript = "assets/mermaid.min.js"
 
 // languageName is how people write the name of a language.
 func languageName(language string) string {
@@ -405,7 +402,7 @@ func (r *renderer) violation(row ast.Node, line int) {
 	for _, v := range r.doc.Violations {
 		if v.Row.Span.Start == line {
 			r.out.WriteString(string(r.s.violationText(v, r.page)))
-			if pattern := r.s.patternOf(r.doc, v.Row, r.page); pattern != nil {
+			if pattern := r.s.patternOf(v, r.page); pattern != nil {
 				fmt.Fprintf(&r.out, `&ensp;<a class="name" href="%s">%s</a>`, pattern.URL, html.EscapeString(pattern.Text))
 			}
 			return

@@ -10,25 +10,6 @@ import (
 	"atelier/internal/review"
 )
 
-// reviewItems are the items of the corpus for reviews, and the anti-pattern that each
-// place of one is.
-type reviewItems struct {
-	all      []*review.Item
-	patterns map[review.Source]string
-}
-
-func newReviewItems(c *corpus.Corpus) *reviewItems {
-	out := &reviewItems{all: review.Items(c), patterns: map[review.Source]string{}}
-	for _, item := range out.all {
-		for _, from := range item.Sources {
-			if item.AntiPattern != "" {
-				out.patterns[from] = item.AntiPattern
-			}
-		}
-	}
-	return out
-}
-
 // reviewPage asks what a change touches, and lists what it must not have.
 type reviewPage struct {
 	*frame
@@ -87,7 +68,7 @@ func (s *plan) listsOf(item *review.Item) []*corpus.Document {
 // newAsked are the items in the list of each document.
 func (s *plan) newAsked() map[*corpus.Document][]*review.Item {
 	out := map[*corpus.Document][]*review.Item{}
-	for _, item := range s.items().all {
+	for _, item := range s.items() {
 		for _, d := range s.listsOf(item) {
 			out[d] = append(out[d], item)
 		}

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"embed"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -22,32 +21,23 @@ import (
 //go:embed client/*.js
 var clientFiles embed.FS
 
-// searchFiles gives the client and the scripts of the index to a sink.
-func (s *builder) searchFiles(sink Sink) error {
+// searchFiles adds the documents outside of domains to the index. Then it gives the scripts of
+// the search to a sink.
+func (s *builder) searchFiles(index *search.Index, sink Sink) error {
+	s.addDocuments(index, s.otherDocuments()...)
+	for _, shard := range index.Shards() {
+		if err := sink(shardURL(shard), contentWriter(shard.Script())); err != nil {
+			return err
+		}
+	}
 	client, err := clientScript()
 	if err != nil {
 		return err
 	}
-	for _, f := range append(s.searchIndex(), File{corpus.SearchScript, client}) {
-		if err := sink(f.Path, contentWriter(f.Content)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return sink(corpus.SearchScript, contentWriter(client))
 }
 
-// searchIndex are the scripts of the index.
-func (s *builder) searchIndex() []File {
-	var files []File
-	pages := s.searchPages()
-	for i := range pages {
-		pages[i].URL = escapePath(pages[i].URL) // a file name may have a line end or a “#” in it
-	}
-	for _, shard := range search.New(pages, s.searchUnits(true), s.options.Synonyms).Shards() {
-		files = append(files, File{Path: corpus.SearchShards + shard.Name + ".js", Content: shard.Script()})
-	}
-	return files
-}
+func shardURL(s search.Shard) string { return corpus.SearchShards + s.Name + ".js" }
 
 // clientScript is the client as one small script.
 var clientScript = sync.OnceValues(func() ([]byte, error) {
@@ -75,7 +65,9 @@ func (s *builder) searchPage() (view, error) {
 // An indexPage lists by name everything that has one.
 type indexPage struct {
 	*frame
-	Letters []letter
+	// Initials lead to the first entry of each letter, which can be on another page.
+	Initials []row
+	Letters  []letter
 }
 
 type letter struct {
@@ -88,54 +80,58 @@ type indexEntry struct {
 	name, key, where, page, fragment string
 }
 
-func (s *builder) indexPage() (view, error) {
-	v := &indexPage{frame: s.frame(corpus.AlphabetPage, "index", kindIndex, "Index from A to Z", "")}
+// indexPage returns a page of the index, counted from 0.
+func (s *builder) indexPage(number int) view {
+	pages, entries := s.index.Alphabet, s.alphabet()
+	url := pages[number]
+	v := &indexPage{frame: s.frame(url, "index", kindIndex, "Index from A to Z", "")}
 	v.Description = "Every rule, core principle, anti-pattern, id, and document by name."
-	for _, e := range s.indexEntries() {
-		name := initial(e.key)
-		i := slices.IndexFunc(v.Letters, func(l letter) bool { return l.Name == name })
-		if i < 0 {
-			i = len(v.Letters)
+	for i, e := range entries {
+		name, on := initial(e.key), i*len(pages)/len(entries)
+		first := i == 0 || initial(entries[i-1].key) != name
+		if first {
+			v.Initials = append(v.Initials, row{Text: name, URL: relative(url, pages[on], "A-"+name)})
+		}
+		if on != number {
+			continue
+		}
+		if first || len(v.Letters) == 0 {
 			v.Letters = append(v.Letters, letter{ID: "A-" + name, Name: name})
 		}
-		at := &v.Letters[i]
-		at.Entries = append(at.Entries, row{Text: e.name, URL: relative(corpus.AlphabetPage, e.page, e.fragment), Below: e.where})
+		at := &v.Letters[len(v.Letters)-1]
+		at.Entries = append(at.Entries, row{Text: e.name, URL: relative(url, e.page, e.fragment), Below: e.where})
 	}
-	return v, nil
+	if number > 0 {
+		v.Previous = row{Text: fmt.Sprint("Page ", number), URL: pages[number-1]}
+	}
+	if number+1 < len(pages) {
+		v.Next = row{Text: fmt.Sprint("Page ", number+2), URL: pages[number+1]}
+	}
+	return v
 }
 
 func (s *builder) indexEntries() []indexEntry {
-	pages := s.searchPages()
 	var out []indexEntry
-	for u := range s.searchUnits(false) {
-		p := pages[u.Page]
-		e := indexEntry{name: u.Title, where: p.Place, page: p.URL}
-		switch u.Kind {
-		case search.Document:
-			e.name = u.Label
-		case search.Principle:
-			id, _, _ := strings.Cut(u.Label, " ")
-			e.where = strings.TrimSpace(p.Place + " " + id)
-		case search.Core:
-			e.where, _, _ = strings.Cut(u.Label, " ")
-		case search.Entry:
-			e.name, e.where = u.Label, u.Excerpt
-		case search.AntiPattern:
-			e.where = "Anti-pattern"
+	add := func(name, where, page, fragment string) {
+		out = append(out, indexEntry{name, strings.Join(search.Words(name), " "), where, page, fragment})
+	}
+	for _, d := range s.corpus.Documents {
+		add(documentTitle(d), s.searchPlace(d), s.documentURL(d), "")
+	}
+	for _, named := range s.corpus.ShortAddresses() {
+		switch p, a, e := named.Principle, named.AntiPattern, named.Entry; {
+		case p != nil:
+			add(p.Title, domainTitle(p.Domain)+" "+p.ID(), p.Page(), "")
+		case a != nil:
+			add(patternName(a), "Anti-pattern", s.patternPage(a), a.ID)
+		case e != nil:
+			add(e.ID+" "+e.Title, e.Status, s.documentURL(e.Register.Document), s.rowID(e.Register.Document, e.Span.Start))
 		default:
-			continue
+			add(named.Core.Title, named.Core.ID(), named.Core.Page(), "")
 		}
-		if fragment, ok := strings.CutPrefix(u.Address, "#"); ok {
-			e.fragment = fragment
-		} else if u.Address != "" {
-			file, fragment, _ := strings.Cut(u.Address, "#")
-			e.page, e.fragment = path.Join(path.Dir(e.page), file), fragment
-		}
-		e.key = strings.Join(search.Words(e.name), " ")
-		out = append(out, e)
 	}
 	slices.SortStableFunc(out, func(a, b indexEntry) int {
-		return cmp.Or(compareNumbered(a.key, b.key), cmp.Compare(a.page, b.page))
+		return cmp.Or(cmp.Compare(initial(a.key), initial(b.key)), compareNumbered(a.key, b.key), cmp.Compare(a.page, b.page))
 	})
 	return out
 }

@@ -31,8 +31,6 @@ func ownIndex(t *testing.T) (*search.Index, int) {
 	return x.Index, x.text
 }
 
-func noUnits(func(search.Unit) bool) {}
-
 type measuredIndex struct {
 	*search.Index
 	text int
@@ -52,7 +50,7 @@ var ownIndexOnce = sync.OnceValues(func() (measuredIndex, error) {
 		text += len(d.File.Text)
 	}
 	s := prepared.builder
-	return measuredIndex{search.New(s.searchPages(), s.searchUnits(true), nil), text}, nil
+	return measuredIndex{s.searchIndex(), text}, nil
 })
 
 // A judgement says which places answer a query; * stands for anything.
@@ -98,7 +96,7 @@ func TestClientCases(t *testing.T) {
 	for i, c := range table.Rankings {
 		c.Check(t, got.Answers[i].Results)
 	}
-	if empty := runClient(t, search.New(nil, noUnits, nil), nil, []string{"anything", "any thing", "P4"}); len(empty.Answers[0].Results)+len(empty.Answers[1].Results)+len(empty.Answers[2].Results) > 0 {
+	if empty := runClient(t, search.New(nil), nil, []string{"anything", "any thing", "P4"}); len(empty.Answers[0].Results)+len(empty.Answers[1].Results)+len(empty.Answers[2].Results) > 0 {
 		t.Errorf("an index of nothing gives %v", empty.Answers)
 	}
 }
@@ -114,7 +112,7 @@ func TestEqualWords(t *testing.T) {
 	for _, d := range c.Documents {
 		texts = append(texts, d.File.Text)
 	}
-	got := runClient(t, search.New(nil, noUnits, nil), texts, nil)
+	got := runClient(t, search.New(nil), texts, nil)
 	for i, text := range texts {
 		if diff := cmp.Diff(append([]string{}, search.Words(text)...), got.Words[i]); diff != "" {
 			t.Errorf("words, Go (-) and the client (+):\n%s", diff)
@@ -129,7 +127,7 @@ func TestStems(t *testing.T) {
 	for _, c := range cases {
 		texts = append(texts, strings.Join(c.Words, " "))
 	}
-	for i, stems := range runClient(t, search.New(nil, noUnits, nil), texts, nil).Stems {
+	for i, stems := range runClient(t, search.New(nil), texts, nil).Stems {
 		for j, got := range stems {
 			if got != cases[i].Stem {
 				t.Errorf("the stem of %q is %q, want %q", cases[i].Words[j], got, cases[i].Stem)
@@ -257,18 +255,20 @@ func TestResultsExist(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	places := prepared.builder.searchPages()
 	kinds := map[search.Kind]int{}
-	for u := range prepared.builder.searchUnits(true) {
-		kinds[u.Kind]++
-		page, fragment, _ := strings.Cut(u.Address, "#")
-		if page == "" {
-			page = places[u.Page].URL
-		} else {
-			page = path.Join(path.Dir(places[u.Page].URL), page)
-		}
-		if pages[page] == nil || fragment != "" && pages[page].ids[fragment] == 0 {
-			t.Errorf("%s leads to %s#%s, which is not there", u.Label, page, fragment)
+	for _, d := range c.Documents {
+		url := prepared.builder.documentURL(d)
+		for _, u := range prepared.builder.documentUnits(d) {
+			kinds[u.Kind]++
+			page, fragment, _ := strings.Cut(u.Address, "#")
+			if page == "" {
+				page = url
+			} else {
+				page = path.Join(path.Dir(url), page)
+			}
+			if pages[page] == nil || fragment != "" && pages[page].ids[fragment] == 0 {
+				t.Errorf("%s leads to %s#%s, which is not there", u.Label, page, fragment)
+			}
 		}
 	}
 	want := map[search.Kind]int{search.Document: 3, search.Core: 2, search.Principle: 2, search.Section: 1, search.Violation: 3}

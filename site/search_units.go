@@ -1,7 +1,6 @@
 package site
 
 import (
-	"iter"
 	"path"
 	"strings"
 
@@ -15,42 +14,52 @@ import (
 // shows the part of it around the words that were found.
 const labelBytes, excerptBytes = 200, 400
 
-// searchPages are the pages of the search: every document in reading order.
-func (s *builder) searchPages() []search.Page {
-	var out []search.Page
-	for _, d := range s.readingOrder() {
-		p := search.Page{URL: s.documentURL(d), Title: nameIn(d)}
-		switch {
-		case d.Domain != nil:
-			p.Place = domainTitle(d.Domain)
-		case d == s.corpus.Core:
-			p.Place = "Core"
-		}
-		out = append(out, p)
+// newSearch starts the index of the search. Documents are added in reading order, and the core
+// document is the first one.
+func (s *builder) newSearch() *search.Index {
+	index := search.New(s.options.Synonyms)
+	if s.corpus.Core != nil {
+		s.addDocuments(index, s.corpus.Core)
 	}
-	return out
+	return index
 }
 
-// searchUnits are the units of the search, page by page, each text in one unit only. What
-// atelier generates from the model is left out, since the units it is made from are found
-// anyway. Without texts, the units only have their names and addresses.
-func (s *builder) searchUnits(texts bool) iter.Seq[search.Unit] {
-	return func(yield func(search.Unit) bool) {
-		for page, d := range s.readingOrder() {
-			for _, u := range s.documentUnits(d, page, texts) {
-				if !yield(*u) {
-					return
-				}
-			}
-		}
+func (s *builder) addDomains(index *search.Index, domains []*corpus.Domain) {
+	for _, d := range domains {
+		s.addDocuments(index, d.Documents...)
 	}
+}
+
+func (s *builder) addDocuments(index *search.Index, docs ...*corpus.Document) {
+	for _, d := range docs {
+		url := escapePath(s.documentURL(d)) // a file name can contain a line end or “#”
+		index.Add(search.Page{URL: url, Title: nameIn(d), Place: s.searchPlace(d)}, s.documentUnits(d))
+	}
+}
+
+// searchIndex returns the index of a corpus whose documents are all open.
+func (s *builder) searchIndex() *search.Index {
+	index := s.newSearch()
+	s.addDomains(index, s.corpus.Domains)
+	s.addDocuments(index, s.otherDocuments()...)
+	return index
+}
+
+// searchPlace says what a document belongs to, or returns "".
+func (s *builder) searchPlace(d *corpus.Document) string {
+	switch {
+	case d.Domain != nil:
+		return domainTitle(d.Domain)
+	case d == s.corpus.Core:
+		return "Core"
+	}
+	return ""
 }
 
 // unitBuilder collects the units of one document.
 type unitBuilder struct {
 	s     *builder
 	doc   *corpus.Document
-	page  int
 	units []*search.Unit
 	// bySection are the units of headings, the nil one that of the document;
 	// byRow those of table rows.
@@ -59,19 +68,18 @@ type unitBuilder struct {
 	quiet     map[*parse.Block]bool // cells that are not searched
 }
 
-func (s *builder) documentUnits(d *corpus.Document, page int, texts bool) []*search.Unit {
-	b := &unitBuilder{s: s, doc: d, page: page, bySection: map[*parse.Section]*search.Unit{}, byRow: map[*parse.Row]*search.Unit{}, quiet: map[*parse.Block]bool{}}
+// documentUnits returns what a search can find in an open document. Each text is in only one
+// unit. Generated blocks are left out, because their sources are found anyway.
+func (s *builder) documentUnits(d *corpus.Document) []*search.Unit {
+	b := &unitBuilder{s: s, doc: d, bySection: map[*parse.Section]*search.Unit{}, byRow: map[*parse.Row]*search.Unit{}, quiet: map[*parse.Block]bool{}}
 	b.document()
 	b.sections()
 	b.rows()
-	if texts {
-		b.text()
-	}
+	b.text()
 	return b.units
 }
 
 func (b *unitBuilder) add(u search.Unit) *search.Unit {
-	u.Page = b.page
 	b.units = append(b.units, &u)
 	return &u
 }
@@ -185,6 +193,9 @@ func (b *unitBuilder) rows() {
 		if len(v.Cells) > 1 {
 			b.quiet[v.Cells[1]] = true
 		}
+	}
+	if b.doc.Domain != nil {
+		return // registers are outside of domains
 	}
 	for _, a := range b.s.corpus.AntiPatterns {
 		if a.Document == b.doc && b.s.corpus.AntiPattern(a.ID) == a {

@@ -14,21 +14,17 @@ import (
 	"io/fs"
 	"maps"
 	"net/url"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
-	"golang.org/x/sync/errgroup"
-
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
-	"atelier/internal/parse"
 	"atelier/internal/review"
 	"atelier/internal/source"
+	"atelier/site/search"
 )
 
 //go:embed templates/*.html
@@ -83,6 +79,8 @@ type Change struct {
 type builder struct {
 	*plan
 	findings map[string][]*diag.Diagnostic // by document
+	// held keeps outlines from being freed while pages with this builder are rendered. It may be nil.
+	held *sync.Map
 }
 
 // plan is what pages share, whatever was found.
@@ -100,8 +98,10 @@ type plan struct {
 	identified map[*corpus.Document]func() *identified
 	structure  func() *structure
 	meeting    func() map[string][]*corpus.Document
-	items      func() *reviewItems
+	items      func() []*review.Item
 	asked      func() map[*corpus.Document][]*review.Item
+	alphabet   func() []indexEntry
+	built      func() *origin
 	checkIDs   func() map[*corpus.Document]string
 	cards      sync.Map // by principle
 	menusMu    sync.Mutex
@@ -113,8 +113,7 @@ type plan struct {
 type page struct {
 	url    string
 	source string         // what it is made from, for messages
-	title  string         // of a page that gathers, for previews
-	domain *corpus.Domain // whose documents it shows, if it is one
+	domain *corpus.Domain // whose documents must be open to render it, or nil
 	render func(*builder) (view, error)
 	write  func(*builder, io.Writer) error
 }
@@ -134,7 +133,7 @@ type Site struct {
 	byURL   map[string]*page
 	assets  map[string]string // files of the corpus that documents show or link, by where they are put
 	// shards are the scripts of the search index, which needs no page.
-	shards func() []File
+	shards func() []search.Shard
 }
 
 // Prepare makes the plan of a site: which pages there are, and what they share.
@@ -148,8 +147,9 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 		identified: make(map[*corpus.Document]func() *identified, len(c.Documents)),
 		structure:  sync.OnceValue(func() *structure { return newStructure(c) }),
 		meeting:    sync.OnceValue(func() map[string][]*corpus.Document { return meeting(c) }),
-		items:      sync.OnceValue(func() *reviewItems { return newReviewItems(c) }),
+		items:      sync.OnceValue(func() []*review.Item { return review.Items(c) }),
 	}}
+	s.alphabet, s.built = sync.OnceValue(s.indexEntries), sync.OnceValue(s.lastChange)
 	s.asked = sync.OnceValue(s.newAsked)
 	s.checkIDs = sync.OnceValue(s.newCheckIDs)
 	for _, d := range c.Documents {
@@ -192,7 +192,8 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 			return nil, err
 		}
 	}
-	site.shards = sync.OnceValue(s.searchIndex)
+	s.claimed = nil
+	site.shards = sync.OnceValue(func() []search.Shard { return s.searchIndex().Shards() })
 	return site, nil
 }
 
@@ -208,7 +209,7 @@ func byDocument(found []*diag.Diagnostic) map[string][]*diag.Diagnostic {
 // what either has made.
 func (s *Site) WithFindings(found []*diag.Diagnostic) *Site {
 	out := *s
-	out.builder = &builder{s.builder.plan, byDocument(found)}
+	out.builder = &builder{plan: s.builder.plan, findings: byDocument(found)}
 	return &out
 }
 
@@ -249,8 +250,8 @@ func (s *Site) Render(url string) (content []byte, ok bool, err error) {
 	}
 	if strings.HasPrefix(url, corpus.SearchShards) {
 		for _, f := range s.shards() {
-			if f.Path == url {
-				return f.Content, true, nil
+			if shardURL(f) == url {
+				return f.Script(), true, nil
 			}
 		}
 		return nil, false, nil
@@ -294,50 +295,6 @@ func (s *Site) Files() ([]File, error) {
 	})
 	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
 	return files, err
-}
-
-// Each gives every file of the site to a sink as soon as it is rendered, so that none of
-// them stays in memory.
-func (s *Site) Each(ctx context.Context, sink Sink) error {
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	put := func(path string, write func(io.Writer) error) {
-		group.Go(func() error {
-			if err := ctx.Err(); err != nil {
-				return err
-			}
-			return sink(path, write)
-		})
-	}
-	group.Go(func() error { return s.builder.searchFiles(sink) })
-	var done atomic.Int64
-	for _, p := range s.byDomain() {
-		put(p.url, func(w io.Writer) error {
-			if progress := s.builder.options.Progress; progress != nil {
-				defer func() { progress(int(done.Add(1)), len(s.pages)) }()
-			}
-			return s.builder.writePage(p, w)
-		})
-	}
-	for url := range s.assets {
-		put(url, func(w io.Writer) error { return s.copy(url, w) })
-	}
-	own, err := s.builder.ownAssets()
-	for _, f := range own {
-		put(f.Path, contentWriter(f.Content))
-	}
-	return cmp.Or(group.Wait(), err)
-}
-
-// byDomain are the pages in the order in which they are rendered: those that gather from all
-// domains, since they are the longest, then domain by domain, so that what pages share is
-// made once and soon forgotten.
-func (s *Site) byDomain() []page {
-	place := map[*corpus.Domain]int{nil: 0}
-	for i, d := range s.builder.corpus.Domains {
-		place[d] = i + 1
-	}
-	return slices.SortedStableFunc(slices.Values(s.pages), func(a, b page) int { return cmp.Compare(place[a.domain], place[b.domain]) })
 }
 
 func contentWriter(content []byte) func(io.Writer) error {
@@ -388,9 +345,7 @@ func (s *builder) assets() map[string]string {
 // ownAssets are the files of the site itself. The script that draws diagrams is large,
 // so it is only among them if a document has one.
 func (s *builder) ownAssets() ([]File, error) {
-	diagrams := slices.ContainsFunc(s.corpus.Documents, func(d *corpus.Document) bool {
-		return slices.ContainsFunc(d.Fences, func(f *parse.Fence) bool { return f.Language == diagramLanguage })
-	})
+	diagrams := slices.ContainsFunc(s.corpus.Documents, func(d *corpus.Document) bool { return d.Counts().Diagrams > 0 })
 	var files []File
 	err := fs.WalkDir(assetFiles, "assets", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !diagrams && strings.Contains(name, "mermaid") {
@@ -431,7 +386,10 @@ func (s *builder) pages() []page {
 		out = append(out, page{url: s.matrixURL(), source: "the matrix page", render: (*builder).matrixPage})
 	}
 	out = append(out, s.collections()...)
-	out = append(out, page{url: corpus.SearchPage, source: "the search page", render: (*builder).searchPage}, page{url: corpus.AlphabetPage, source: "the index page", render: (*builder).indexPage})
+	out = append(out, page{url: corpus.SearchPage, source: "the search page", render: (*builder).searchPage})
+	for i, url := range s.index.Alphabet {
+		out = append(out, page{url: url, source: "the index from A to Z", render: func(s *builder) (view, error) { return s.indexPage(i), nil }})
+	}
 	return append(out, page{url: "404.html", source: "the 404 page", write: (*builder).hostedMissing})
 }
 
@@ -441,12 +399,7 @@ func describeDocument(d *corpus.Document) string {
 	if text, ok := d.Front.Values["description"].(string); ok {
 		return text
 	}
-	for _, b := range d.Blocks {
-		if b.Kind == parse.ParagraphBlock && !b.Header && len(b.Prose.Text) > 40 {
-			return shorten(b.Prose.Text, 160)
-		}
-	}
-	return d.Title
+	return cmp.Or(shorten(d.Lead, 160), d.Title)
 }
 
 // brief is a title as other places name it. A document can name a rule thousands of

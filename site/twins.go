@@ -1,6 +1,7 @@
 package site
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"strings"
@@ -11,7 +12,7 @@ import (
 
 // sourceText is a document's Markdown without its front matter, except for the title.
 func (s *builder) sourceText(d *corpus.Document) string {
-	text := strings.TrimLeft(d.File.Text[d.Front.Span.End:], "\n")
+	text := strings.TrimLeft(d.File.From(d.Front.Span.End), "\n")
 	if _, untitled := titleOf(d); untitled && d.Title != "" {
 		text = "# " + d.Title + "\n\n" + text
 	}
@@ -22,22 +23,22 @@ func (s *builder) sourceText(d *corpus.Document) string {
 // written, and the principles and cores with what the corpus says of them.
 func (s *builder) twins() []page {
 	var out []page
-	add := func(url, source string, text func(*builder) string) {
-		out = append(out, page{url: url, source: source, write: func(s *builder, w io.Writer) error { return writeText(w, text(s)) }})
+	add := func(in *corpus.Domain, url, source string, text func(*builder) string) {
+		out = append(out, page{url: url, source: source, domain: in, write: func(s *builder, w io.Writer) error { return writeText(w, text(s)) }})
 	}
 	for _, d := range s.corpus.Documents {
-		add(corpus.MarkdownTwin(s.documentURL(d)), d.Path+" as Markdown", func(s *builder) string { return s.sourceText(d) })
+		add(d.Domain, corpus.MarkdownTwin(s.documentURL(d)), d.Path+" as Markdown", func(s *builder) string { return s.sourceText(d) })
 	}
 	for _, d := range s.corpus.Domains {
 		for _, p := range d.Principles {
 			if d.Principle(p.Number) == p {
-				add(corpus.MarkdownTwin(p.Page()), d.First.Path+" "+p.ID()+" as Markdown", func(s *builder) string { return s.principleText(p) })
+				add(d, corpus.MarkdownTwin(p.Page()), d.First.Path+" "+p.ID()+" as Markdown", func(s *builder) string { return s.principleText(p) })
 			}
 		}
 	}
 	for _, core := range s.corpus.Cores {
 		if s.corpus.CoreByNumber(core.Number) == core {
-			add(corpus.MarkdownTwin(core.Page()), core.Document.Path+" "+core.ID()+" as Markdown", func(s *builder) string { return s.coreText(core) })
+			add(nil, corpus.MarkdownTwin(core.Page()), core.Document.Path+" "+core.ID()+" as Markdown", func(s *builder) string { return s.coreText(core) })
 		}
 	}
 	if s.index.Checklists != "" {
@@ -55,7 +56,7 @@ func writeText(w io.Writer, text string) error {
 // Markdown, and rows of tables on the pages that they stand in.
 func (s *builder) checklistText(w io.Writer) error {
 	url := s.index.Checklists
-	list := review.List{Items: review.Items(s.corpus), Places: &review.Places{
+	list := review.List{Items: s.items(), Places: &review.Places{
 		Principle: func(p *corpus.Principle) string { return relative(url, corpus.MarkdownTwin(p.Page()), "") },
 		Source: func(from review.Source) (name, address string) {
 			d := s.corpus.Document(from.Path)
@@ -140,17 +141,11 @@ func (s *builder) llms(w io.Writer) error {
 	for _, d := range s.corpus.Domains {
 		section(domainTitle(d), d.Documents)
 	}
-	var rest []*corpus.Document
-	for _, d := range s.corpus.Documents {
-		if d.Domain == nil && d != s.corpus.Core {
-			rest = append(rest, d)
-		}
-	}
 	title := "Optional"
 	if s.plain() {
 		title = "Documents"
 	}
-	section(title, rest)
+	section(title, s.otherDocuments())
 	return writeText(w, b.String())
 }
 
@@ -164,6 +159,12 @@ func (s *builder) readingOrder() []*corpus.Document {
 	for _, d := range s.corpus.Domains {
 		out = append(out, d.Documents...)
 	}
+	return append(out, s.otherDocuments()...)
+}
+
+// otherDocuments returns the documents outside of domains, except for the core document.
+func (s *builder) otherDocuments() []*corpus.Document {
+	var out []*corpus.Document
 	for _, d := range s.corpus.Documents {
 		if d.Domain == nil && d != s.corpus.Core {
 			out = append(out, d)
@@ -198,7 +199,7 @@ type modelURLs struct {
 
 // model is the linked corpus as data, as `atelier model` prints it, with the
 // addresses of pages relative to the site's root.
-func (s *builder) model(w io.Writer) error {
+func (s *builder) model(ctx context.Context, w io.Writer) error {
 	urls := modelURLs{map[string]string{}, map[string]string{}, map[string]string{}, map[string]string{}, map[string]string{}}
 	for _, d := range s.corpus.Documents {
 		urls.Documents[d.Path] = escapePath(s.documentURL(d))
@@ -219,5 +220,5 @@ func (s *builder) model(w io.Writer) error {
 			urls.IDs[e.ID] = relative("", s.entryPage(e), strings.ToLower(e.ID))
 		}
 	}
-	return s.corpus.WriteModel(w, urls)
+	return s.corpus.WriteModel(ctx, w, urls)
 }

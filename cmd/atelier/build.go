@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 	"sync/atomic"
 
@@ -38,7 +37,9 @@ If you serve the site from a subdirectory, such as example.org/principles/, set
   atelier build --site-url https://example.org/principles/`,
 		Args:        cobra.NoArgs,
 		Annotations: map[string]string{exitOne: "the corpus has errors, and you used --strict"},
-		RunE:        func(cmd *cobra.Command, _ []string) error { return a.build(cmd.Context(), b) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return untilUnchanged(func() error { return a.build(cmd.Context(), b) })
+		},
 	}
 	c.Flags().StringVarP(&b.output, "output", "o", "", "write the site to `DIR` (default: _site in the corpus root)")
 	c.Flags().BoolVar(&b.strict, "strict", false, "if the corpus has errors, build nothing and exit with 1")
@@ -59,7 +60,10 @@ func (a *app) build(ctx context.Context, b build) error {
 	defer stop()
 	shown.begin("reading the corpus")
 	a.publishes = true
-	o, err := a.open(ctx)
+	heapGoal.Store(buildHeap)
+	in := check.Inspect(rules.All(), nil)
+	in.Unnamed = !a.hasBaseline()
+	o, err := a.openWith(ctx, &corpus.Loader{Part: in.Part, Limit: buildAtOnce, Backlinks: true})
 	if err != nil {
 		return err
 	}
@@ -68,7 +72,6 @@ func (a *app) build(ctx context.Context, b build) error {
 	if err != nil {
 		return err
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(garbage(o.corpus)))
 	output, err := o.outputFolder(b.output)
 	if err != nil {
 		return err
@@ -80,7 +83,7 @@ func (a *app) build(ctx context.Context, b build) error {
 	shown.begin("checking the corpus")
 	asked := make(chan history, 1)
 	go func() { asked <- readHistory(ctx, o.dir, o.corpus.Config) }()
-	found := check.Check(o.corpus, rules.All(), check.Options{Baseline: baseline})
+	found := in.Outcome(o.corpus, check.Options{Baseline: baseline})
 	found = found.Keep(func(i int) bool { return !found.Baselined[found.Diagnostics[i]] })
 	h := <-asked
 	options.Folder, options.Changes, options.Weeks = h.folder, h.changes, h.weeks
@@ -109,20 +112,6 @@ func (a *app) build(ctx context.Context, b build) error {
 	}
 	a.note("%d files; open %s", files, filepath.Join(output, "index.html"))
 	return nil
-}
-
-// garbage is how much garbage may collect before it is removed, in percent of what is in use.
-// Time is worth more than memory in a small corpus, and less in a large one.
-func garbage(c *corpus.Corpus) int {
-	const large = 32 << 20 // bytes of text: some 1,500 documents
-	size := 0
-	for _, d := range c.Documents {
-		size += len(d.File.Text)
-	}
-	if size > large {
-		return 50
-	}
-	return 200
 }
 
 // writeSite renders and writes a site, and gives the number of its files.

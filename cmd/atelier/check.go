@@ -59,7 +59,7 @@ Findings go to stdout, and the summary goes to stderr.`,
 			if err := noneEmpty(cmd, "since", "baseline", "select", "ignore"); err != nil {
 				return err
 			}
-			return a.check(cmd.Context(), args, f)
+			return untilUnchanged(func() error { return a.check(cmd.Context(), args, f) })
 		},
 	}
 	flags := c.Flags()
@@ -94,19 +94,7 @@ type inspection struct {
 	check.Options
 }
 
-// check checks the corpus. If someone saves a document during the check, it starts over.
 func (a *app) check(ctx context.Context, args []string, f checkFlags) error {
-	const attempts = 5
-	for attempt := 1; ; attempt++ {
-		if err := a.checkOnce(ctx, args, f); !errors.Is(err, errSaved) || attempt == attempts {
-			return err
-		}
-	}
-}
-
-var errSaved = errors.New("changed while atelier was checking it; run the command again")
-
-func (a *app) checkOnce(ctx context.Context, args []string, f checkFlags) error {
 	if err := f.agree(); err != nil {
 		return err
 	}
@@ -128,7 +116,7 @@ func (a *app) checkOnce(ctx context.Context, args []string, f checkFlags) error 
 		!slices.ContainsFunc(append(formatsOf(outputs), f.format), namesFindings)
 	loader := new(corpus.Loader)
 	if !f.fix && !f.diff {
-		loader.Part = in.inspection.Part
+		loader.Part, loader.Limit = in.inspection.Part, checkAtOnce
 	}
 	if in.opened, err = a.openWith(ctx, loader); err != nil {
 		return err
@@ -323,18 +311,20 @@ func (in *inspection) write(findings *report.Findings, outputs []outputFile) err
 	} else if err := report.Write(&text, in.flags.format, findings, options); err != nil {
 		return err
 	}
-	if name := in.opened.corpus.Changed(); name != "" {
-		return fmt.Errorf("%s %w", name, errSaved)
+	files := make([]bytes.Buffer, len(outputs))
+	for i, o := range outputs {
+		if err := report.Write(&files[i], o.format, findings, report.Options{Prefix: prefix, Infos: infos}); err != nil {
+			return err
+		}
+	}
+	if err := in.opened.corpus.Unchanged(); err != nil {
+		return err
 	}
 	if err := stream.send(in.flags.format, text.Bytes()); err != nil {
 		return err
 	}
-	for _, o := range outputs {
-		var b bytes.Buffer
-		if err := report.Write(&b, o.format, findings, report.Options{Prefix: prefix, Infos: infos}); err != nil {
-			return err
-		}
-		if err := writeOutput(o.file, b.Bytes()); err != nil {
+	for i, o := range outputs {
+		if err := writeOutput(o.file, files[i].Bytes()); err != nil {
 			return err
 		}
 	}

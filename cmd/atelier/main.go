@@ -26,6 +26,10 @@ const (
 )
 
 func main() {
+	if os.Getenv("GOGC") == "" {
+		heapGoal.Store(usualHeap)
+		paceGC(struct{}{})
+	}
 	os.Exit(interruptible(&environment{
 		args: os.Args[1:], stdin: os.Stdin, stdout: os.Stdout, stderr: os.Stderr, getenv: os.Getenv,
 		stdoutTTY: terminal(os.Stdout), stderrTTY: terminal(os.Stderr),

@@ -4,15 +4,11 @@
 package check
 
 import (
-	"maps"
 	"reflect"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
-
-	"golang.org/x/sync/errgroup"
 
 	"atelier/internal/config"
 	"atelier/internal/corpus"
@@ -67,7 +63,7 @@ type Pass struct {
 	catalogue []*Rule
 	rule      *Rule
 	found     []*diag.Diagnostic
-	kept      []any
+	kept      []kept
 	used      map[*parse.Ignore]bool
 	shared    *sync.Map // of reflect.Type to func() any
 
@@ -116,6 +112,9 @@ func (p *Pass) Report(d *diag.Diagnostic) {
 	if d.Severity > diag.Info && p.doubts(d) {
 		d.Severity = diag.Info
 	}
+	if p.Corpus.IsPart() {
+		d.Target = strings.Clone(d.Target) // often a part of the text, which would stay in memory
+	}
 	p.found = append(p.found, d)
 }
 
@@ -141,23 +140,21 @@ func (p *Pass) Forward() {
 	}
 }
 
-// File is the file of a document without its text, for what a rule keeps.
-func (p *Pass) File(d *corpus.Document) *source.File {
-	if outline, _ := p.Corpus.Outline(d.Path); outline != nil {
-		return outline.File
-	}
-	return d.File
+// Keep saves what a rule has learned from a document until the rule looks at the whole corpus.
+// The value should be small, and must not point into the text of the document.
+func (p *Pass) Keep(d *corpus.Document, value any) { p.kept = append(p.kept, kept{d, value}) }
+
+type kept struct {
+	from  *corpus.Document
+	value any
 }
 
-// Keep keeps what a rule has learned from a part of the corpus until it looks at the whole. It
-// should be small, and not point to the text of a document: see [Pass.File].
-func (p *Pass) Keep(value any) { p.kept = append(p.kept, value) }
-
-// Kept are the values that a rule has kept, in the order of the parts.
+// Kept returns the values that a rule has kept, sorted by the path of their document.
 func Kept[T any](p *Pass) []T {
+	slices.SortStableFunc(p.kept, func(a, b kept) int { return strings.Compare(a.from.Path, b.from.Path) })
 	out := make([]T, len(p.kept))
-	for i, value := range p.kept {
-		out[i] = value.(T)
+	for i, k := range p.kept {
+		out[i] = k.value.(T)
 	}
 	return out
 }
@@ -180,105 +177,28 @@ type Inspection struct {
 	rules     []*Rule
 	cancelled func() bool
 	shared    sync.Map // by all parts
-
-	mu    sync.Mutex
-	parts map[string]map[*Rule]result
+	found     map[*Rule][]*diag.Diagnostic
+	kept      map[*Rule][]kept
 }
 
 // Inspect starts an inspection. Its method Part is that of a [corpus.Loader]. cancelled may be
 // nil; once it says yes no more rules run, and the outcome means nothing.
 func Inspect(rules []*Rule, cancelled func() bool) *Inspection {
-	return &Inspection{rules: rules, cancelled: cancelled, parts: map[string]map[*Rule]result{}}
+	return &Inspection{rules: rules, cancelled: cancelled, found: map[*Rule][]*diag.Diagnostic{}, kept: map[*Rule][]kept{}}
 }
 
-// A result is what a rule found in a part of the corpus, and what it keeps.
-type result struct {
-	found []*diag.Diagnostic
-	kept  []any
+// Part runs the rules that look at a part of the corpus.
+func (in *Inspection) Part(part *corpus.Corpus) {
+	in.each(part, in.rules, &Pass{Rules: in.rules, catalogue: in.rules}, func(r *Rule) func(*Pass) { return r.Part })
 }
 
-// Part runs the rules that look at a part of the corpus. It replaces what they found in that
-// part before.
-func (in *Inspection) Part(part *corpus.Corpus) (again bool) {
-	passes := in.each(part, in.rules, &Pass{Rules: in.rules, catalogue: in.rules}, func(r *Rule) func(*Pass) { return r.Part })
-	results := map[*Rule]result{}
-	for rule, p := range passes {
-		if !in.Unnamed {
-			setPassages(part, p.found)
-		}
-		for _, d := range p.found {
-			again = !forgetTexts(part, d) || again
-		}
-		if len(p.found)+len(p.kept) > 0 {
-			results[rule] = result{p.found, p.kept}
-		}
-	}
-	name := ""
-	if part.IsPart() && len(part.Domains) > 0 {
-		name = part.Domains[0].Path
-	}
-	in.mu.Lock()
-	defer in.mu.Unlock()
-	in.parts[name] = results
-	return again
-}
-
-// forgetTexts lets a finding name the files of the whole corpus, which read their text again. It
-// is false if one of them isn't parsed yet.
-func forgetTexts(c *corpus.Corpus, d *diag.Diagnostic) bool {
-	all := true
-	light := func(file *source.File) *source.File {
-		if doc := c.Document(file.Path); doc == nil || doc.File != file {
-			return file // no document, or what could be read of one
-		}
-		doc, seen := c.Outline(file.Path)
-		all = all && seen
-		return doc.File
-	}
-	d.File, d.Target = light(d.File), strings.Clone(d.Target)
-	for i := range d.Related {
-		if r := &d.Related[i]; !r.Title {
-			r.File = light(r.File)
-		}
-	}
-	if d.Fix != nil {
-		for i := range d.Fix.Edits {
-			d.Fix.Edits[i].File = light(d.Fix.Edits[i].File)
-		}
-	}
-	return all
-}
-
-// run runs the rules that look at the whole corpus, each with a pass made after the pattern, and
-// returns all findings of the rules.
+// run runs the rules that look at the whole corpus, and returns all findings of these rules.
 func (in *Inspection) run(c *corpus.Corpus, rules []*Rule, pattern *Pass) []*diag.Diagnostic {
-	names := slices.Sorted(maps.Keys(in.parts))
+	in.each(c, rules, pattern, func(r *Rule) func(*Pass) { return r.Run })
 	var found []*diag.Diagnostic
-	kept := map[*Rule][]any{}
-	for _, name := range names {
-		for _, rule := range rules {
-			part := in.parts[name][rule]
-			found = append(found, part.found...)
-			kept[rule] = append(kept[rule], part.kept...)
-		}
-	}
-	passes := in.each(c, rules, pattern, func(r *Rule) func(*Pass) {
-		if r.Run == nil {
-			return nil
-		}
-		return func(p *Pass) {
-			p.kept = kept[r]
-			r.Run(p)
-		}
-	})
-	for _, p := range passes {
-		if !in.Unnamed {
-			setPassages(c, p.found)
-		}
-		for _, d := range p.found {
-			forgetTexts(c, d)
-		}
-		found = append(found, p.found...)
+	for _, rule := range rules {
+		found = append(found, in.found[rule]...)
+		delete(in.kept, rule)
 	}
 	for _, d := range found {
 		for i := range d.Related {
@@ -293,32 +213,22 @@ func (in *Inspection) run(c *corpus.Corpus, rules []*Rule, pattern *Pass) []*dia
 	return found
 }
 
-// each runs a function of each rule that has it. Parts of a corpus are inspected at the same
-// time, so one part runs its rules one after the other.
-func (in *Inspection) each(c *corpus.Corpus, rules []*Rule, pattern *Pass, function func(*Rule) func(*Pass)) map[*Rule]*Pass {
-	passes := map[*Rule]*Pass{}
-	var group errgroup.Group
-	var shared sync.Map
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	if c.IsPart() {
-		group.SetLimit(1)
-	}
-	for _, rule := range rules {
-		run := function(rule)
-		if run == nil {
-			continue
+// each runs a function of each rule that has it, in parallel. Each gets a copy of the pattern.
+func (in *Inspection) each(c *corpus.Corpus, rules []*Rule, pattern *Pass, function func(*Rule) func(*Pass)) {
+	pattern.Corpus, pattern.Config, pattern.shared, pattern.sharedByAll = c, c.Config, new(sync.Map), &in.shared
+	passes := make([]Pass, len(rules))
+	source.InParallel(rules, func(i int, rule *Rule) {
+		p := &passes[i]
+		*p = *pattern
+		p.rule, p.kept = rule, in.kept[rule]
+		if run := function(rule); run != nil && (in.cancelled == nil || !in.cancelled()) {
+			run(p)
 		}
-		pass := *pattern
-		pass.Corpus, pass.Config, pass.rule, pass.shared = c, c.Config, rule, &shared
-		pass.sharedByAll = &in.shared
-		passes[rule] = &pass
-		group.Go(func() error {
-			if in.cancelled == nil || !in.cancelled() {
-				run(&pass)
-			}
-			return nil
-		})
+		if !in.Unnamed {
+			setPassages(c, p.found)
+		}
+	})
+	for _, p := range passes {
+		in.found[p.rule], in.kept[p.rule] = append(in.found[p.rule], p.found...), p.kept
 	}
-	_ = group.Wait() // rules return no errors
-	return passes
 }

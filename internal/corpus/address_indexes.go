@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"fmt"
 	"path"
 	"strings"
 )
@@ -11,6 +12,8 @@ type IndexPages struct {
 	Domains, Violations, Checklists string
 	AntiPatterns, Decisions, IDs    string
 	Phases, Comparisons, Examples   string
+	// Alphabet are the pages of the index from A to Z.
+	Alphabet []string
 
 	all []string
 }
@@ -27,7 +30,7 @@ func (c *Corpus) indexPages() IndexPages {
 	violations, comparisons, code := 0, 0, 0
 	for _, d := range c.Documents {
 		counts := d.Counts()
-		violations, comparisons = violations+counts.Stated, comparisons+counts.Comparisons
+		violations, comparisons = violations+len(d.StatedViolations()), comparisons+counts.Comparisons
 		if d.Domain != nil {
 			code += counts.Code
 		}
@@ -49,7 +52,23 @@ func (c *Corpus) indexPages() IndexPages {
 	set(&in.Phases, "phases.html", c.hasPhases())
 	set(&in.Comparisons, "comparisons.html", comparisons > 0)
 	set(&in.Examples, "examples.html", code > 0)
+	in.Alphabet = c.alphabetPages(decisions + others)
+	in.all = append(in.all, in.Alphabet[1:]...)
 	return in
+}
+
+// alphabetPages returns as many pages as the index from A to Z needs.
+func (c *Corpus) alphabetPages(ids int) []string {
+	const perPage = 4000 // about 500 KB
+	names := ids + len(c.Documents) + len(c.AntiPatterns)
+	for _, d := range c.Domains {
+		names += len(d.Principles)
+	}
+	pages := []string{AlphabetPage}
+	for len(pages)*perPage < names {
+		pages = append(pages, fmt.Sprintf("index-az-%d.html", len(pages)+1))
+	}
+	return pages
 }
 
 // All are the pages that are made.

@@ -1,10 +1,10 @@
 // Package corpus joins parsed documents into one model: domains and their
 // principles, traces, violations, registers, the manifest's order, and every
-// reference with what it resolves to. A [Corpus] is immutable once [Load] has
-// returned it; rules and emitters only read it.
+// reference with what it resolves to. Rules and emitters only read a [Corpus].
 package corpus
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -77,10 +77,9 @@ type Corpus struct {
 	tree       *tree
 	inverse    func() *inverse
 	whole      *Corpus
-	parts      []*partFacts         // what the whole corpus keeps of its parts
-	domain     *Domain              // the own domain of a part, nil if it has none
-	documents  map[string]*Document // the documents of that domain, by path
-	outlines   map[string]*Document // the same without their texts
+	search     *pathSearch          // made for the first missing path
+	closed     *closedFacts         // nil unless the corpus is loaded in parts
+	sameName   map[string][]*Domain // by name, and by the last part of the name
 	owners     map[string]*Domain   // of prefixes, and of ids without leading zeros
 	roots      []string             // folders that start a path reference
 	folders    map[string]bool      // folders that start one where it resolves
@@ -102,9 +101,9 @@ type Document struct {
 	SchemaTables, NearTables []*Table
 	marks                    func() marks // [marksOf], made when a link needs it
 	resolved
-	again  func() *parse.Document // the text of a document that was forgotten
-	counts Counts                 // those of a document that was forgotten
-	unseen bool                   // it isn't parsed yet
+	outline *outline               // nil unless the document was closed before
+	again   func() *parse.Document // parses the text again; nil while the text is in memory
+	seen    sync.Once              // parses the document for the first time
 }
 
 // resolved is what the resolver of a document found.
@@ -128,8 +127,12 @@ type resolved struct {
 	// OtherReferences are links that only another renderer makes: those of raw HTML,
 	// and by definitions that a site generator completes.
 	OtherReferences []*Reference
-	byMention       []*Reference // as Mentions
-	byLink          map[*parse.Link]*Reference
+	// Applied are the primary principles of its derivation header.
+	Applied   []*Principle
+	annotated []*AnnotatedSection
+	phases    []*PhaseMention
+	byMention []*Reference // as Mentions
+	byLink    map[*parse.Link]*Reference
 }
 
 func newDocument(parsed *parse.Document, name string) *Document {
@@ -178,6 +181,17 @@ type Principle struct {
 	*parse.Definition
 	// Row is its row in the trace table, or nil.
 	Row *TraceRow
+	// InProse are the numbers of the core principles that its text derives it from.
+	InProse []int
+	reasons []string // for InProse
+}
+
+// Reason returns what the text says in parentheses after a core principle, or "".
+func (p *Principle) Reason(core int) string {
+	if i := slices.Index(p.InProse, core); i >= 0 {
+		return p.reasons[i]
+	}
+	return ""
 }
 
 // ID is the id of the principle as in its heading, "P4" or "SEC-001".
@@ -200,7 +214,7 @@ func (p *Principle) CoreNumbers() []int {
 	if p.Row != nil {
 		return p.Row.Numbers()
 	}
-	return CoreNumbers(p.Definition.Cores)
+	return p.InProse
 }
 
 // A Core is a C-rule.
@@ -228,10 +242,11 @@ type TraceRow struct {
 	Mention *parse.Mention
 	Cores   []*parse.Mention
 	Why     string
+	numbers []int
 }
 
 // Numbers are the core numbers of the row, the primary first.
-func (r *TraceRow) Numbers() []int { return CoreNumbers(r.Cores) }
+func (r *TraceRow) Numbers() []int { return r.numbers }
 
 // CoreNumbers are the numbers of core mentions without repeats, ranges filled.
 func CoreNumbers(mentions []*parse.Mention) []int {
@@ -266,17 +281,28 @@ func CoreIDs(numbers []int) []string {
 // A Violation is a row that says which breach breaks which principle.
 type Violation struct {
 	Document *Document
-	*parse.Row
+	// Span is the line of the row.
+	Span source.Span
+	// Text is the first cell, and Code are the code spans in it.
 	Text string
-	// Breach is the cell with the principles, nil if the row doesn't have it.
-	Breach *parse.Block
-	// Principles are the primary breaches, Secondary those in parentheses.
-	Principles, Secondary []*parse.Mention
-	Cores                 []*parse.Mention
-	Documents             []*parse.Mention
-	IDs                   []*parse.Mention
-	// AntiPatterns are those that either cell names.
+	Code []parse.Range
+	// AntiPatterns are the anti-patterns that either cell names.
 	AntiPatterns []*Reference
+	// ViolationRow is nil while the document is closed.
+	*ViolationRow
+
+	breaches []*Principle
+	primary  int // the number of primary breaches, which come first
+}
+
+// A ViolationRow is a violation as it is written.
+type ViolationRow struct {
+	*parse.Row
+	// Breach is the cell with the principles, or nil if the row is too short.
+	Breach *parse.Block
+	// Principles are the primary breaches, and Secondary are those in parentheses.
+	Principles, Secondary []*parse.Mention
+	Cores, Documents, IDs []*parse.Mention
 }
 
 // A RegisterKind says what the ids of a register are.
@@ -325,27 +351,18 @@ type AntiPattern struct {
 }
 
 // Document is the document at a path, or nil.
-func (c *Corpus) Document(path string) *Document {
-	if d := c.documents[path]; d != nil {
-		return d
-	}
-	return c.byPath[path]
-}
+func (c *Corpus) Document(path string) *Document { return c.byPath[path] }
 
 // DomainByName finds a domain by its name, the last part of it, or its folder.
 func (c *Corpus) DomainByName(name string) *Domain {
-	if d := c.domainName[name]; d != nil {
-		return c.owned(d)
-	}
-	return c.domainAt(name)
+	return cmp.Or(c.domainName[name], c.domainPath[name])
 }
 
 // DomainsNamed are the domains that a name may mean: those of that name, or else
 // those of which it is the last part.
 func (c *Corpus) DomainsNamed(name string) []*Domain {
 	var whole, last []*Domain
-	for _, d := range c.whole.Domains {
-		d = c.owned(d)
+	for _, d := range c.sameName[name] {
 		switch name {
 		case d.Name:
 			whole = append(whole, d)
@@ -390,8 +407,8 @@ func (c *Corpus) Paths() []string { return slices.Concat(c.tree.documents, c.tre
 // they are those that the configuration says not to check.
 func (c *Corpus) Destinations() []string {
 	var out []string
-	for _, p := range c.parts {
-		out = append(out, p.unchecked...)
+	if c.closed != nil {
+		out = slices.Clone(c.closed.unchecked)
 	}
 	for _, d := range c.Documents {
 		for _, l := range slices.Concat(d.Links, d.LinkDefs, d.HTMLLinks) {

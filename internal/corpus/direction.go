@@ -23,7 +23,7 @@ type Crossing struct {
 func (c *Corpus) Crossings() []Crossing {
 	var out []Crossing
 	for _, ref := range c.References {
-		if ref.Generated || ref.Role == Defines || ref.InLink || ref.usesDefinition() || ref.From.pathBefore(ref.Mention) != nil {
+		if ref.Generated || ref.Role == Defines || ref.InLink || ref.usesLabel || ref.afterPath {
 			continue
 		}
 		from := c.FolderOf(ref.From)
@@ -80,24 +80,12 @@ func (c *Corpus) plannedFolder(name string) string {
 	return ""
 }
 
-// usesDefinition reports whether a reference is a link by label, which resolves
-// like the definition of the label.
-func (r *Reference) usesDefinition() bool {
-	return r.Link != nil && r.Link.Kind != parse.DefinitionLink && r.Link.Definition != nil
-}
-
-// definesLabel reports whether a reference is the definition of a label, in whose
-// place a reader sees the links that use it.
-func (r *Reference) definesLabel() bool {
-	return r.Link != nil && r.Link.Kind == parse.DefinitionLink
-}
-
 // Cites reports whether a reference is one that rules judge by its target: a path
 // in a code span or a Markdown link, outside of generated blocks. Bare paths
 // are linked where they resolve and never reported, and of a link by label
 // the definition alone is.
 func (r *Reference) Cites() bool {
-	if r.Generated || r.Bare || r.InLink || r.usesDefinition() {
+	if r.Generated || r.Bare || r.InLink || r.usesLabel {
 		return false
 	}
 	return r.Link != nil || r.Mention != nil && r.Mention.Kind == parse.PathMention

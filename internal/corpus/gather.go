@@ -9,42 +9,23 @@ import (
 	"atelier/internal/parse"
 )
 
-// Unregistered are the ids of a kind that documents name and no register
-// defines, sorted, with the places. What the document of a register says outside
-// of its tables explains the register, as in “ids look like D-001”.
+// Unregistered returns the ids of a kind that documents name but no register defines,
+// sorted, with their references.
 func (c *Corpus) Unregistered(kind ReferenceKind) ([]string, map[string][]*Reference) {
 	refs := map[string][]*Reference{}
 	for _, ref := range c.References {
-		prose := ref.Mention != nil && ref.Mention.Block != nil && ref.Mention.Block.Table == nil
-		if ref.From.Kind == KindRegister && prose {
-			continue
-		}
-		if ref.Kind == kind && ref.Entry == nil && ref.AntiPattern == nil && !ref.Generated {
+		if ref.unregistered(kind) {
 			refs[ref.Text] = append(refs[ref.Text], ref)
 		}
 	}
 	return slices.Sorted(maps.Keys(refs)), refs
 }
 
-// IsComparison reports whether a table compares: its rows are keyed in bold.
-func IsComparison(t *parse.Table) bool {
-	if t.Generated {
-		return false
-	}
-	for _, row := range t.Rows {
-		if len(row.Cells) < 2 {
-			return false
-		}
-		p := row.Cells[0].Prose
-		bold := false
-		for _, in := range p.Inlines {
-			bold = bold || in.Kind == parse.StrongText && in.Start == 0 && in.End == len(p.Text)
-		}
-		if !bold || p.Text == "" {
-			return false
-		}
-	}
-	return len(t.Rows) > 0
+// unregistered reports whether a reference names an id that no register defines. The prose
+// around a register doesn't count, because it has examples: “ids look like D-001”.
+func (r *Reference) unregistered(kind ReferenceKind) bool {
+	return r.Kind == kind && r.Entry == nil && r.AntiPattern == nil && !r.Generated &&
+		(r.From.Kind != KindRegister || r.Mention.Block.Table != nil)
 }
 
 // RoadmapPhases are the names of the phases in the tables of a roadmap, such as

@@ -18,6 +18,7 @@ type inverse struct {
 type AnnotatedSection struct {
 	Document *Document
 	*parse.Section
+	principle *Principle
 }
 
 // index builds the inverse index: references in order of path and offset, what documents of
@@ -31,7 +32,7 @@ func (c *Corpus) index() *inverse {
 		violations: map[*Principle][]*Violation{}, sections: map[*Principle][]*AnnotatedSection{},
 	}
 	for _, ref := range c.References {
-		if !ref.Generated && ref.Role != Defines && !ref.definesLabel() {
+		if !ref.Generated && ref.Role != Defines && !ref.definesLabel {
 			v.add(ref)
 		}
 	}
@@ -65,17 +66,12 @@ func (v *inverse) add(ref *Reference) {
 // addStatements adds the violations and annotated sections of a document.
 func (v *inverse) addStatements(d *Document) {
 	for _, violation := range d.StatedViolations() {
-		primary, secondary := violation.Breaches()
-		for _, p := range append(primary, secondary...) {
+		for _, p := range violation.breaches {
 			v.violations[p] = append(v.violations[p], violation)
 		}
 	}
-	for _, s := range d.Sections {
-		for _, m := range s.Principles {
-			if ref := d.Reference(m); ref != nil && ref.Principle != nil {
-				v.sections[ref.Principle] = append(v.sections[ref.Principle], &AnnotatedSection{d, s})
-			}
-		}
+	for _, s := range d.annotated {
+		v.sections[s.principle] = append(v.sections[s.principle], s)
 	}
 }
 

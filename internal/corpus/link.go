@@ -16,24 +16,23 @@ func newCorpus(t *tree, cfg *config.Config) *Corpus {
 	c := &Corpus{
 		Config: cfg, tree: t,
 		byPath: map[string]*Document{}, folded: map[string]*Document{},
-		domainName: map[string]*Domain{}, domainPath: map[string]*Domain{}, named: map[string]string{},
+		domainName: map[string]*Domain{}, domainPath: map[string]*Domain{}, named: map[string]string{}, sameName: map[string][]*Domain{},
 		antiByID: map[string]*AntiPattern{}, idByName: map[string]*Entry{}, prefixes: map[string]RegisterKind{},
 		defining: map[*parse.Mention]*Entry{}, exceptions: exceptions(cfg.NotCitations),
 	}
 	c.whole, c.inverse, c.names = c, sync.OnceValue(c.index), sync.OnceValue(c.namesInTree)
 	c.sources = &unreadSources{documents: map[string]*Document{}}
 	for _, name := range t.documents {
-		d := &Document{Path: name}
-		d.marks = sync.OnceValue(func() marks { return marksOf(d) })
+		d := newDocument(nil, name)
 		c.Documents = append(c.Documents, d)
 		c.byPath[name], c.folded[strings.ToLower(name)] = d, d
 	}
 	return c
 }
 
-// define reads what documents refer to: the manifest, registers, principles, and names. All
-// documents outside of domains are parsed, and the first-principles.
-func (c *Corpus) define() {
+// define reads what documents refer to: the manifest, registers, principles, and names. The
+// documents outside of domains must be open. paths are those that closed documents mention.
+func (c *Corpus) define(paths []string) {
 	for _, glob := range c.Config.Documents() {
 		root, _, _ := strings.Cut(collectionRoot(glob), "/")
 		if root != "." && !strings.HasSuffix(root, ".md") && !slices.Contains(c.roots, root) {
@@ -44,8 +43,12 @@ func (c *Corpus) define() {
 		c.everythingIsRoot()
 	}
 	for _, d := range c.Documents {
-		if !d.unseen {
-			d.readTables()
+		d.readTables()
+	}
+	if c.Core != nil {
+		for _, def := range c.Core.Cores {
+			c.Cores = append(c.Cores, &Core{Definition: def, Document: c.Core})
+			c.coreTitles = addTitle(c.coreTitles, def)
 		}
 	}
 	c.readManifest()
@@ -53,11 +56,10 @@ func (c *Corpus) define() {
 	c.readRegisters()
 	for _, d := range c.Domains {
 		d.readPrinciples()
-		d.readTrace()
 	}
 	c.HasCores = c.usesCores()
 	c.findOwners()
-	c.nameDomains()
+	c.nameDomains(paths)
 	c.ByMkDocs = !c.HoldsDomains() && c.hasFile("mkdocs.yml")
 }
 
@@ -119,10 +121,6 @@ func (c *Corpus) findDomains() {
 	coreDir := ""
 	if c.Core != nil {
 		coreDir = path.Dir(c.Core.Path)
-		for _, def := range c.Core.Cores {
-			c.Cores = append(c.Cores, &Core{Definition: def, Document: c.Core})
-			c.coreTitles = addTitle(c.coreTitles, def)
-		}
 	}
 	for _, d := range c.Documents {
 		switch {
@@ -215,6 +213,9 @@ func (c *Corpus) orderDomains() {
 		return cmp.Or(cmp.Compare(place(a.First), place(b.First)), cmp.Compare(a.Path, b.Path))
 	})
 	for _, d := range c.Domains {
+		for _, name := range slices.Compact([]string{d.Name, d.Short}) {
+			c.sameName[name] = append(c.sameName[name], d)
+		}
 		slices.SortStableFunc(d.Documents, func(a, b *Document) int {
 			if (a == d.First) != (b == d.First) {
 				if a == d.First {
@@ -227,13 +228,33 @@ func (c *Corpus) orderDomains() {
 	}
 }
 
-// readPrinciples takes the definitions of the first-principles document.
+// readPrinciples reads the principles of the domain and their trace.
 func (d *Domain) readPrinciples() {
-	for _, def := range d.First.Document.Principles {
-		p := &Principle{Domain: d, Definition: def}
-		d.Principles = append(d.Principles, p)
-		if d.byNumber[def.Number] == nil {
-			d.byNumber[def.Number] = p
+	d.bindPrinciples()
+	for _, p := range d.Principles {
+		p.Row, p.InProse = nil, CoreNumbers(p.Cores)
+		p.reasons = make([]string, len(p.InProse))
+		for _, m := range slices.Backward(p.Cores) {
+			if start, end := m.Parenthesis(); start < end {
+				p.reasons[slices.Index(p.InProse, m.Number)] = m.Block.Prose.Text[start:end]
+			}
+		}
+	}
+	d.Trace = nil
+	d.readTrace()
+}
+
+// bindPrinciples gives each principle its definition in the document, which may be an outline.
+// A Principle keeps its address when the document is opened or closed.
+func (d *Domain) bindPrinciples() {
+	d.titles = nil
+	for i, def := range d.First.Document.Principles {
+		if i == len(d.Principles) {
+			d.Principles = append(d.Principles, &Principle{Domain: d})
+		}
+		p := d.Principles[i]
+		p.Definition = def
+		if d.byNumber[def.Number] = cmp.Or(d.byNumber[def.Number], p); d.byNumber[def.Number] == p {
 			d.titles = addTitle(d.titles, def)
 		}
 	}
@@ -250,6 +271,7 @@ func (d *Domain) readTrace() {
 			if principles := mentionsOf(t.Cell(row, "P-rule"), parse.PrincipleMention); len(principles) > 0 {
 				r.Mention = principles[0]
 			}
+			r.numbers = CoreNumbers(r.Cores)
 			d.Trace.add(d, r)
 		}
 	}
@@ -296,7 +318,14 @@ func (d *Document) StatedViolations() []*Violation {
 }
 
 func (d *Document) violation(t *Table, row *parse.Row) *Violation {
-	v := &Violation{Document: d, Row: row, Text: t.Text(row, "Violation"), Breach: t.Cell(row, "Principle")}
+	v := &Violation{Document: d, Span: row.Span, Text: t.Text(row, "Violation"), ViolationRow: &ViolationRow{Row: row, Breach: t.Cell(row, "Principle")}}
+	prose := row.Cells[0].Prose
+	trimmed := strings.Index(prose.Text, v.Text)
+	for _, code := range prose.Code() {
+		if start, end := max(0, code.Start-trimmed), min(len(v.Text), code.End-trimmed); start < end {
+			v.Code = append(v.Code, parse.Range{Start: start, End: end})
+		}
+	}
 	v.addAntiPatterns(t.Cell(row, "Violation"))
 	cell := v.Breach
 	if cell == nil {
@@ -332,6 +361,9 @@ func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 	if len(v.Principles) == 0 {
 		v.Principles, v.Secondary = v.Secondary, nil
 	}
+	v.breaches = d.principlesOf(v.Principles)
+	v.primary = len(v.breaches)
+	v.breaches = append(v.breaches, d.principlesOf(v.Secondary)...)
 	return v
 }
 
@@ -346,14 +378,28 @@ func (v *Violation) addAntiPatterns(cell *parse.Block) {
 // Breaches are the principles that the violation breaks, primary first. A row
 // may name principles of other domains.
 func (v *Violation) Breaches() (primary, secondary []*Principle) {
-	pick := func(mentions []*parse.Mention) []*Principle {
-		var out []*Principle
-		for _, m := range mentions {
-			if ref := v.Document.Reference(m); ref != nil && ref.Principle != nil && !slices.Contains(out, ref.Principle) {
-				out = append(out, ref.Principle)
-			}
+	return slices.Clone(v.breaches[:v.primary]), slices.Clone(v.breaches[v.primary:])
+}
+
+// principlesOf returns the principles that mentions refer to, each once.
+func (d *Document) principlesOf(mentions []*parse.Mention) []*Principle {
+	var out []*Principle
+	for _, m := range mentions {
+		if ref := d.Reference(m); ref != nil && ref.Principle != nil && !slices.Contains(out, ref.Principle) {
+			out = append(out, ref.Principle)
 		}
-		return out
 	}
-	return pick(v.Principles), pick(v.Secondary)
+	return out
+}
+
+// readApplied notes which principles the header and the headings of a document name.
+func (d *Document) readApplied() {
+	if d.Header != nil && d.Kind == KindDerived {
+		d.Applied = d.principlesOf(d.Header.Primary)
+	}
+	for _, s := range d.Sections {
+		for _, p := range d.principlesOf(s.Principles) {
+			d.annotated = append(d.annotated, &AnnotatedSection{d, s, p})
+		}
+	}
 }

@@ -115,6 +115,7 @@ type tree struct {
 	versions  map[string]version // of documents, where the file system tells
 	newest    int64              // the last change of any of them
 	size      int64              // of the documents, in bytes
+	sizes     map[string]int64   // of each document
 	linked    []string           // symbolic links in the folders that documents are read from
 
 	mu       sync.Mutex                 // guards the maps below: rules look paths up as well, in parallel
@@ -131,7 +132,7 @@ type tree struct {
 func walk(fsys fs.FS, cfg *config.Config, known *drawings) (*tree, error) {
 	t := &tree{
 		fsys: fsys, faults: map[string]*parse.Document{}, dirs: map[string]map[string]bool{}, links: map[string]bool{}, versions: map[string]version{},
-		uncopied: map[string]string{}, drawings: known,
+		uncopied: map[string]string{}, sizes: map[string]int64{}, drawings: known,
 	}
 	globs := cfg.Documents()
 	err := fs.WalkDir(fsys, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -217,6 +218,7 @@ func (t *tree) document(name string, entry fs.DirEntry) {
 				"remove large documents, or ignore some in atelier.yaml")
 		} else {
 			t.size += info.Size()
+			t.sizes[name] = info.Size()
 		}
 	}
 	t.documents = append(t.documents, name)

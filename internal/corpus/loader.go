@@ -1,17 +1,16 @@
 package corpus
 
 import (
+	"cmp"
 	"context"
 	"io/fs"
-	"runtime"
 	"slices"
 	"sync"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"atelier/internal/config"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // A Loader keeps parsed documents between loads, so that of a tree in which one
@@ -19,10 +18,14 @@ import (
 // read. Parsed documents are immutable and shared by the corpora that a loader
 // gives. Its zero value is ready for use, by several goroutines at once.
 type Loader struct {
-	// Part, if it is set, sees the corpus one part at a time, while the documents of the part
-	// are whole: see [Corpus.Whole]. If its answer is yes, it used documents that were not parsed
-	// yet, and sees the part again.
-	Part func(part *Corpus) (again bool)
+	// Part, if it is set, is called with each part of the corpus while the documents of that
+	// part are open. A corpus within the limit has only one part: itself.
+	Part func(part *Corpus)
+	// Limit is the size in bytes of the largest corpus that stays in memory. A larger one is
+	// loaded in parts, and its documents are closed afterward. 0 means no limit.
+	Limit int64
+	// Backlinks makes closed documents keep their references to other documents and to ids.
+	Backlinks bool
 
 	mu     sync.Mutex
 	parsed map[string]parsed
@@ -65,7 +68,7 @@ func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Cor
 	}
 	l.mu.Unlock()
 	c := newCorpus(t, cfg)
-	if l.Part != nil && t.dividable(cfg) {
+	if 0 < l.Limit && l.Limit < t.size && slices.ContainsFunc(c.Documents, c.mayDefine) {
 		err = l.inParts(ctx, c)
 	} else {
 		err = l.atOnce(ctx, c)
@@ -80,40 +83,24 @@ func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Cor
 
 // atOnce loads a corpus whose documents all stay in memory.
 func (l *Loader) atOnce(ctx context.Context, c *Corpus) error {
-	if err := l.parse(ctx, c, c.Documents); err != nil {
+	source.InParallel(c.Documents, func(_ int, d *Document) {
+		d.Document = cmp.Or(c.tree.faults[d.Path], l.known(c.tree, d.Path))
+		if d.Document == nil && ctx.Err() == nil {
+			d.Document = l.read(c.tree, d.Path, c.Config.IDs)
+		}
+	})
+	if err := ctx.Err(); err != nil {
 		return err
 	}
 	c.findDomains()
-	c.define()
-	c.resolveAll(false)
+	c.define(nil)
+	c.resolve(c.Documents)
 	c.linkAntiPatterns()
+	c.collect()
 	if l.Part != nil {
 		l.Part(c)
 	}
 	return nil
-}
-
-// parse parses documents in parallel.
-func (l *Loader) parse(ctx context.Context, c *Corpus, docs []*Document) error {
-	t := c.tree
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for _, d := range docs {
-		if d.Document = t.faults[d.Path]; d.Document == nil {
-			d.Document = l.known(t, d.Path)
-		}
-		if d.Document != nil {
-			continue
-		}
-		group.Go(func() error {
-			if err := ctx.Err(); err != nil {
-				return err
-			}
-			d.Document = l.read(t, d.Path, c.Config.IDs)
-			return nil
-		})
-	}
-	return group.Wait()
 }
 
 // known is the document that a file was parsed to, where its version proves that
@@ -145,9 +132,6 @@ func (l *Loader) read(t *tree, name string, ids []string) *parse.Document {
 	}
 	// The tree's clock stood at least at its newest change when the file was
 	// read. Where the file's own was as new, another may have the same time.
-	if l.Part != nil {
-		return known.doc
-	}
 	known.version, known.settled = t.versions[name]
 	known.settled = known.settled && t.newest-known.version.changed > int64(tick)
 	l.mu.Lock()

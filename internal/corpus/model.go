@@ -2,7 +2,7 @@ package corpus
 
 import (
 	"fmt"
-	"iter"
+	"math"
 	"slices"
 
 	"atelier/internal/parse"
@@ -17,10 +17,10 @@ import (
 type Model struct {
 	Schema        int                  `json:"schema"`
 	Domains       []DomainModel        `json:"domains"`
-	Documents     []DocumentModel      `json:"documents"`
+	Documents     []DocumentModel      `json:"documents,omitzero"`
 	AntiPatterns  []AntiPatternModel   `json:"antiPatterns"`
 	Registers     []RegisterModel      `json:"registers"`
-	References    []ReferenceModel     `json:"references"`
+	References    []ReferenceModel     `json:"references,omitzero"`
 	PhaseMentions []PhaseMentionModel  `json:"phaseMentions"`
 	Mentions      map[string]Mentioned `json:"mentions"`
 }
@@ -219,8 +219,10 @@ type Mentioned struct {
 // Model is the corpus as JSON-ready values.
 func (c *Corpus) Model() *Model {
 	m := c.modelWithoutLists()
-	m.Documents = slices.AppendSeq(m.Documents, c.documentModels())
-	m.References = slices.AppendSeq(m.References, c.referenceModels())
+	for _, d := range c.Documents {
+		m.Documents = append(m.Documents, c.documentModel(d))
+		m.References = append(m.References, m.referencesOf(d)...)
+	}
 	return m
 }
 
@@ -237,21 +239,6 @@ func (c *Corpus) modelWithoutLists() *Model {
 	for _, d := range c.Domains {
 		m.Domains = append(m.Domains, domainModel(d))
 	}
-	for _, d := range c.Documents {
-		count := Mentioned{}
-		for _, ref := range d.References {
-			switch {
-			case ref.Mention == nil:
-			case ref.Mention.Kind == parse.PrincipleMention:
-				count.Principle++
-			case ref.Mention.Kind == parse.CoreMention:
-				count.Core++
-			}
-		}
-		if count != (Mentioned{}) {
-			m.Mentions[d.Path] = count
-		}
-	}
 	m.AntiPatterns = c.antiPatternModels()
 	m.Registers = c.registerModels()
 	for _, p := range c.Phases {
@@ -263,24 +250,25 @@ func (c *Corpus) modelWithoutLists() *Model {
 	return m
 }
 
-func (c *Corpus) documentModels() iter.Seq[DocumentModel] {
-	return func(yield func(DocumentModel) bool) {
-		for _, d := range c.Documents {
-			if !yield(c.documentModel(d)) {
-				return
-			}
+// referencesOf returns the references of an open document, and counts them in Mentions.
+func (m *Model) referencesOf(d *Document) []ReferenceModel {
+	out, count := make([]ReferenceModel, 0, len(d.References)), Mentioned{}
+	for _, ref := range d.References {
+		if !ref.definesLabel {
+			out = append(out, referenceModel(ref))
+		}
+		switch {
+		case ref.Mention == nil:
+		case ref.Mention.Kind == parse.PrincipleMention:
+			count.Principle++
+		case ref.Mention.Kind == parse.CoreMention:
+			count.Core++
 		}
 	}
-}
-
-func (c *Corpus) referenceModels() iter.Seq[ReferenceModel] {
-	return func(yield func(ReferenceModel) bool) {
-		for _, ref := range c.References {
-			if !ref.definesLabel() && !yield(referenceModel(ref)) {
-				return
-			}
-		}
+	if count != (Mentioned{}) {
+		m.Mentions[d.Path] = count
 	}
+	return out
 }
 
 func (c *Corpus) coreModel() DomainModel {
@@ -296,7 +284,7 @@ func domainModel(d *Domain) DomainModel {
 	file := d.First.File
 	for _, p := range d.Principles {
 		pm := PrincipleModel{
-			ID: p.ID(), Title: p.Title, Line: file.Line(p.Section.Span.Start), CoresInProse: CoreIDs(CoreNumbers(p.Definition.Cores)),
+			ID: p.ID(), Title: p.Title, Line: file.Line(p.Section.Span.Start), CoresInProse: CoreIDs(p.InProse),
 		}
 		if p.Row != nil {
 			pm.Trace = &TraceModel{Line: file.Line(p.Row.Row.Span.Start), Cores: CoreIDs(p.Row.Numbers()), Why: p.Row.Why}
@@ -416,6 +404,10 @@ func jsonValue(v any, depth int) any {
 			out[i] = jsonValue(e, depth+1)
 		}
 		return out
+	case float64:
+		if math.IsNaN(v) || math.IsInf(v, 0) { // JSON has no such numbers
+			return fmt.Sprint(v)
+		}
 	}
 	return v
 }

@@ -1,64 +1,58 @@
 package corpus
 
 import (
-	"bytes"
+	"bufio"
+	"context"
 	"encoding/json"
+	"fmt"
 	"io"
-	"iter"
+	"slices"
 )
 
-// WriteModel writes the model as JSON in one line, with the addresses of what it has. The
-// whole text, which can be larger than the corpus, is never in memory.
-func (c *Corpus) WriteModel(w io.Writer, urls any) error {
-	m := c.modelWithoutLists()
-	out := &jsonWriter{w: w}
-	out.field(`{"schema":`, m.Schema)
-	out.field(`,"domains":`, m.Domains)
-	writeList(out, `,"documents":`, c.documentModels())
-	out.field(`,"antiPatterns":`, m.AntiPatterns)
-	out.field(`,"registers":`, m.Registers)
-	writeList(out, `,"references":`, c.referenceModels())
-	out.field(`,"phaseMentions":`, m.PhaseMentions)
-	out.field(`,"mentions":`, m.Mentions)
-	out.field(`,"urls":`, urls)
-	out.text("}\n")
-	return out.err
-}
-
-// A jsonWriter writes JSON piece by piece, up to the first error.
-type jsonWriter struct {
-	w   io.Writer
-	one bytes.Buffer
-	err error
-}
-
-func (j *jsonWriter) text(text string) {
-	if j.err == nil {
-		_, j.err = io.WriteString(j.w, text)
-	}
-}
-
-func (j *jsonWriter) field(before string, value any) {
-	j.text(before)
-	if j.err != nil {
-		return
-	}
-	j.one.Reset()
-	enc := json.NewEncoder(&j.one)
-	enc.SetEscapeHTML(false)
-	if j.err = enc.Encode(value); j.err == nil {
-		_, j.err = j.w.Write(bytes.TrimSuffix(j.one.Bytes(), []byte("\n")))
-	}
-}
-
-func writeList[T any](j *jsonWriter, before string, list iter.Seq[T]) {
-	j.text(before + "[")
-	between := ""
-	for value := range list {
-		if j.field(between, value); j.err != nil {
-			return
+// WriteModel writes the model as JSON, with the addresses of its parts. The references take
+// more room than the corpus itself, so they are written as they come. WriteModel opens closed
+// documents: see [Corpus.Open].
+func (c *Corpus) WriteModel(ctx context.Context, w io.Writer, urls any) error {
+	m, out := c.modelWithoutLists(), bufio.NewWriter(w)
+	var documents [][]byte
+	out.WriteString(`{"references":[`)
+	comma := ""
+	for _, docs := range divide(c, c.Documents, func(d *Document) []*Document { return []*Document{d} }) {
+		err := c.reopen(ctx, docs, func() error {
+			for _, d := range docs {
+				document, err := json.Marshal(c.documentModel(d))
+				if err != nil {
+					return err
+				}
+				documents = append(documents, document)
+				for some := range slices.Chunk(m.referencesOf(d), 100) {
+					list, _ := json.Marshal(some) // they have only texts and integers
+					out.WriteString(comma)
+					out.Write(list[1 : len(list)-1])
+					comma = ","
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
 		}
-		between = ","
 	}
-	j.text("]")
+	out.WriteString(`],"documents":[`)
+	for i, document := range documents {
+		if i > 0 {
+			out.WriteByte(',')
+		}
+		out.Write(document)
+	}
+	m.Documents, m.References = nil, nil
+	rest, err := json.Marshal(struct {
+		*Model
+		URLs any `json:"urls"`
+	}{m, urls})
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "],%s\n", rest[1:])
+	return out.Flush()
 }

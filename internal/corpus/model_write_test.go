@@ -3,7 +3,9 @@ package corpus
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"os"
+	"reflect"
 	"testing"
 
 	"atelier/internal/config"
@@ -17,17 +19,20 @@ func TestWriteModel(t *testing.T) {
 	}
 	var want, got bytes.Buffer
 	enc := json.NewEncoder(&want)
-	enc.SetEscapeHTML(false)
 	if err := enc.Encode(struct {
 		*Model
 		URLs string `json:"urls"`
 	}{c.Model(), "a&b"}); err != nil {
 		t.Fatal(err)
 	}
-	if err := c.WriteModel(&got, "a&b"); err != nil {
+	if err := c.WriteModel(t.Context(), &got, "a&b"); err != nil {
 		t.Fatal(err)
 	}
-	if !bytes.Equal(got.Bytes(), want.Bytes()) {
+	var gotFields, wantFields map[string]json.RawMessage
+	if err := errors.Join(json.Unmarshal(got.Bytes(), &gotFields), json.Unmarshal(want.Bytes(), &wantFields)); err != nil {
+		t.Fatal(err)
+	}
+	if !reflect.DeepEqual(gotFields, wantFields) {
 		t.Errorf("%d bytes are written, and the model has %d or others", got.Len(), want.Len())
 	}
 }

@@ -52,14 +52,14 @@ func (c *Corpus) suggestPaths(lost []*Reference) {
 	if len(lost) == 0 {
 		return
 	}
-	near, search := map[string]string{}, pathSearch{c: c, left: guessesOfRun, files: c.tree.byName(), entries: map[string][]string{}}
+	if c.search == nil {
+		c.search = &pathSearch{c: c, left: guessesOfRun, files: c.tree.byName(), entries: map[string][]string{}, found: map[string]string{}}
+	}
 	for _, ref := range lost {
-		suggestion, ok := near[ref.Path]
-		if !ok {
-			suggestion = search.nearest(ref.Path)
-			near[ref.Path] = suggestion
+		if _, known := c.search.found[ref.Path]; !known {
+			c.search.found[strings.Clone(ref.Path)] = c.search.nearest(ref.Path)
 		}
-		ref.Suggestion = suggestion
+		ref.Suggestion = c.search.found[ref.Path]
 	}
 }
 
@@ -83,6 +83,7 @@ func (c *Corpus) doubtGenerated(lost []*Reference) {
 type pathSearch struct {
 	c       *Corpus
 	left    guesses
+	found   map[string]string   // earlier results
 	files   map[string][]string // paths by their last part
 	entries map[string][]string // what is in a folder and is no document, sorted
 }

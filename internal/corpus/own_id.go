@@ -53,6 +53,8 @@ func (c *Corpus) lookupPrincipleID(name string) (Named, error) {
 // usesCores finds the value of HasCores.
 func (c *Corpus) usesCores() bool {
 	return c.Core != nil || slices.ContainsFunc(c.Domains, func(d *Domain) bool {
-		return d.Trace != nil || slices.ContainsFunc(d.Principles, func(p *Principle) bool { return len(p.Definition.Cores) > 0 })
+		text := d.First.Text()
+		return slices.ContainsFunc(text.Tables, func(t *parse.Table) bool { return d.First.roleOf(t) == InTrace && !t.Generated }) ||
+			slices.ContainsFunc(text.Principles, func(p *parse.Definition) bool { return len(p.Cores) > 0 })
 	})
 }

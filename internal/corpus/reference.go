@@ -97,6 +97,12 @@ type Reference struct {
 	// InLink says that it is part of the text of a link to the same target,
 	// which says the same a second time.
 	InLink bool
+
+	// usesLabel says that it is a link by label, and definesLabel that it is the definition of
+	// a label. Readers see the links, but rules judge the definition.
+	usesLabel, definesLabel bool
+	// afterPath says that it is a number directly after the path of its document.
+	afterPath bool
 }
 
 // A Role says where in its document a reference stands, and so what it is for.

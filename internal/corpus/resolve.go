@@ -3,12 +3,10 @@ package corpus
 import (
 	"cmp"
 	"path"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
-
-	"golang.org/x/sync/errgroup"
+	"sync"
 
 	"atelier/internal/parse"
 	"atelier/internal/source"
@@ -16,7 +14,7 @@ import (
 
 // nameDomains learns the domains that exist only in path references or in the
 // manifest, so that "edge/iot.md" in prose is recognised before edge is written.
-func (c *Corpus) nameDomains() {
+func (c *Corpus) nameDomains(paths []string) {
 	collections := []string{}
 	for _, glob := range c.Config.Collections {
 		if root := collectionRoot(glob); root != "." {
@@ -37,18 +35,29 @@ func (c *Corpus) nameDomains() {
 		}
 	}
 	for _, d := range c.Documents {
-		if d.Domain != nil && d != d.Domain.First {
-			continue // it may be parsed later
+		if d.Domain == nil || d == d.Domain.First { // the others may be parsed later
+			paths = append(paths, d.paths()...)
 		}
-		for _, name := range d.Paths {
-			learn(name)
-		}
+	}
+	for _, name := range paths {
+		learn(name)
 	}
 	if c.Manifest != nil {
 		for _, row := range c.Manifest.Rows {
 			learn(row.Path)
 		}
 	}
+}
+
+// paths returns copies of the paths that a document mentions outside of generated blocks.
+func (d *Document) paths() []string {
+	var out []string
+	for _, m := range d.Mentions {
+		if m.Kind == parse.PathMention && !m.Block.Generated {
+			out = append(out, strings.Clone(m.Path))
+		}
+	}
+	return out
 }
 
 // folder is the folder of a domain's name, existing or only named, or "".
@@ -68,7 +77,7 @@ func (r *resolver) domainNamed(name string) *Domain {
 	if own := r.d.Domain; own != nil && (own.Name == name || own.Short == name) {
 		return own
 	}
-	return r.c.owned(r.c.domainName[name])
+	return r.c.domainName[name]
 }
 
 // resolver resolves the references of one document.
@@ -84,50 +93,31 @@ type resolver struct {
 	// contributors is the list that the all-contributors bot writes. Its links "#code-name"
 	// only carry a tooltip, and lead nowhere.
 	contributors source.Span
-	phases       []*PhaseMention
-	assumes      bool
-	assumed      []assumption
 }
 
-// resolveAll resolves the references of all documents in parallel. A resolver reads what is
-// linked already and writes to its document alone, so the result does not depend on the order.
-// With assume, it takes for granted what links say of documents that are parsed with another
-// part, and returns that.
-func (c *Corpus) resolveAll(assume bool) []assumption {
-	resolvers := make([]*resolver, len(c.Documents))
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, d := range c.Documents {
-		r := &resolver{c: c, d: d, domains: map[*parse.Mention]string{}, nearest: map[string]string{}, guesses: guessesOfDocument, assumes: assume}
-		resolvers[i] = r
-		group.Go(func() error {
-			r.document()
-			return nil
-		})
-	}
-	_ = group.Wait() // resolvers return no errors
-	var lost []*Reference
-	var assumed []assumption
-	references := 0
-	for _, r := range resolvers {
-		assumed = append(assumed, r.assumed...)
-		lost = append(lost, r.lost...)
-		c.Phases = append(c.Phases, r.phases...)
-		references += len(r.d.References)
-	}
+// resolve resolves the references of documents in parallel. Each resolver writes only to its
+// own document, so the result doesn't depend on the order.
+func (c *Corpus) resolve(docs []*Document) {
+	lostIn := make([][]*Reference, len(docs))
+	source.InParallel(docs, func(i int, d *Document) {
+		r := &resolver{c: c, d: d, domains: map[*parse.Mention]string{}, nearest: map[string]string{}, guesses: guessesOfDocument}
+		r.document()
+		lostIn[i] = r.lost
+	})
+	lost := slices.Concat(lostIn...)
 	c.doubtGenerated(lost)
 	c.suggestPaths(lost)
-	c.References = make([]*Reference, 0, references)
-	for _, d := range c.Documents {
-		c.References = append(c.References, d.References...)
-	}
-	return assumed
 }
 
-// unseen reports whether a document is parsed with another part of the corpus, so that nobody
-// knows yet what it contains.
-func (r *resolver) unseen(d *Document) bool {
-	return r.assumes && d.Domain != nil && d.Domain != r.d.Domain && d != d.Domain.First
+// collect lists the references and phases of all documents.
+func (c *Corpus) collect() {
+	references := make([][]*Reference, len(c.Documents))
+	c.Phases = nil
+	for i, d := range c.Documents {
+		references[i] = d.References
+		c.Phases = append(c.Phases, d.phases...)
+	}
+	c.References, c.inverse = slices.Concat(references...), sync.OnceValue(c.index)
 }
 
 // document resolves every mention and link of the document.
@@ -161,12 +151,6 @@ func (r *resolver) document() {
 	}
 	for _, l := range slices.Concat(usedDefinitions(d.Document), d.Links, d.HTMLLinks) {
 		ref := r.link(l)
-		if ref == nil {
-			continue
-		}
-		ref.From, ref.Link, ref.Kind = d, l, ToLink
-		ref.Span, ref.Text = l.Span, l.Destination
-		ref.Generated = l.Generated
 		ref.Role = InProse
 		if l.Block != nil {
 			ref.Role = r.role(l.Block, nil)
@@ -180,17 +164,12 @@ func (r *resolver) document() {
 	d.markLinkTexts()
 	slices.SortStableFunc(d.References, func(a, b *Reference) int { return a.Span.Start - b.Span.Start })
 	d.readViolations()
+	d.readApplied()
 }
 
 // otherLink resolves a link that the site does not show as one.
 func (r *resolver) otherLink(l *parse.Link) {
-	ref := r.link(l)
-	if ref == nil {
-		return
-	}
-	ref.From, ref.Link, ref.Kind = r.d, l, ToLink
-	ref.Span, ref.Text, ref.Generated = l.Span, l.Destination, l.Generated
-	r.d.OtherReferences = append(r.d.OtherReferences, ref)
+	r.d.OtherReferences = append(r.d.OtherReferences, r.link(l))
 }
 
 // boxedLinks resolves the links in boxes of MkDocs, whose text is code for the site.
@@ -236,9 +215,7 @@ func (r *resolver) role(b *parse.Block, m *parse.Mention) Role {
 	case b.Kind == parse.HeadingBlock:
 		return InHeading
 	case b.Table != nil:
-		if s := r.d.Schema(b.Table); s != nil {
-			return cmp.Or(s.Role, InProse)
-		}
+		return r.d.roleOf(b.Table)
 	case b.Relation:
 		return InRelation
 	}
@@ -387,7 +364,7 @@ func (d *Document) pathBefore(m *parse.Mention) *Document {
 
 func (r *resolver) principle(m *parse.Mention) *Reference {
 	if r.isPhase(m) {
-		r.phases = append(r.phases, &PhaseMention{From: r.d, Mention: m})
+		r.d.phases = append(r.d.phases, &PhaseMention{From: r.d, Mention: m})
 		return nil
 	}
 	if r.notCitation(m) {
@@ -395,8 +372,8 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 	}
 	ref := r.reference(ToPrinciple, "")
 	domain := r.d.Domain
-	if d := r.d.pathBefore(m); d != nil && d.Domain != nil {
-		domain = d.Domain
+	if d := r.d.pathBefore(m); d != nil {
+		domain, ref.afterPath = cmp.Or(d.Domain, domain), true
 	}
 	if name := r.domainOf(m); name != "" {
 		r.domains[m] = name

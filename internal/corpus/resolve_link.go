@@ -17,6 +17,15 @@ import (
 // link resolves a Markdown link. A use of a definition resolves like the
 // definition, which alone is reported.
 func (r *resolver) link(l *parse.Link) *Reference {
+	ref := r.destination(l)
+	ref.From, ref.Link, ref.Kind = r.d, l, ToLink
+	ref.Span, ref.Text, ref.Generated = l.Span, l.Destination, l.Generated
+	ref.usesLabel, ref.definesLabel = l.Definition != nil, l.Kind == parse.DefinitionLink
+	return ref
+}
+
+// destination finds what a link leads to.
+func (r *resolver) destination(l *parse.Link) *Reference {
 	ref := r.reference(ToLink, "")
 	destination := l.Destination
 	switch {
@@ -145,7 +154,7 @@ func (r *resolver) linkTarget(ref *Reference, full string) {
 		ref.Target, ref.Status, ref.Domain = d, Resolved, d.Domain
 		return
 	}
-	if d := r.c.domainAt(full); d != nil {
+	if d := r.c.domainPath[full]; d != nil {
 		ref.Target, ref.Path, ref.Status, ref.Domain = d.First, d.First.Path, Resolved, d
 		return
 	}
@@ -183,10 +192,7 @@ func (r *resolver) fragment(ref *Reference, fragment string) {
 	if ref.Target == nil || fragment == "" || strings.EqualFold(fragment, "top") || lineAnchor(fragment) {
 		return
 	}
-	if r.unseen(ref.Target) {
-		r.assumed = append(r.assumed, assumption{target: ref.Target, anchor: fragment})
-		return
-	}
+	r.c.see(ref.Target)
 	if _, ok := ref.Target.Anchors.Lookup(fragment); ok {
 		return
 	}

@@ -53,7 +53,7 @@ func (r *resolver) lookUp(ref *Reference, name string) {
 	if strings.HasSuffix(name, "/") {
 		candidates = []string{clean}
 	}
-	if d := r.c.domainAt(clean); d != nil {
+	if d := r.c.domainPath[clean]; d != nil {
 		ref.Kind, ref.Domain = ToDomain, d
 		ref.Target, ref.Path, ref.Status = d.First, d.First.Path, Resolved
 		return
@@ -186,15 +186,12 @@ func (r *resolver) qualify(ref *Reference, m *parse.Mention) {
 		}
 		ref.Anchor = ref.Principle.Anchor()
 	case m.Pattern != nil:
-		if !r.pattern(ref, documents, m.Pattern.Number, m.Pattern.Title) {
+		if !r.pattern(ref, documents, m.Pattern.Number) {
 			ref.Status, ref.Fault = Dangling, NoAnchor
 		}
 	case m.Section != nil:
-		if ref.Target != nil && r.unseen(ref.Target) {
-			r.assumed = append(r.assumed, assumption{target: ref.Target, section: m.Section.Number})
-			return
-		}
 		if ref.Target != nil {
+			r.c.see(ref.Target)
 			for _, s := range ref.Target.Sections {
 				if s.Number == m.Section.Number {
 					ref.Anchor = s.Anchor
@@ -242,36 +239,25 @@ func (r *resolver) barePattern(m *parse.Mention) *Reference {
 	if domain == nil {
 		return ref
 	}
-	if r.pattern(ref, domain.Documents, m.Number, "") {
+	if r.pattern(ref, domain.Documents, m.Number) {
 		ref.Status, ref.Domain = Resolved, domain
 	}
 	return ref
 }
 
-// pattern finds a numbered pattern in some documents. Nobody knows the patterns of documents
-// that are parsed later; most stand in a file that is named after them.
-func (r *resolver) pattern(ref *Reference, documents []*Document, number int, title string) bool {
-	var unseen *Document
+// pattern finds a numbered pattern in one of the documents.
+func (r *resolver) pattern(ref *Reference, documents []*Document, number int) bool {
 	for _, d := range documents {
-		switch {
-		case d == nil:
-		case r.unseen(d):
-			if unseen == nil || path.Base(d.Path) == "patterns.md" {
-				unseen = d
-			}
-		default:
-			for _, p := range d.Patterns {
-				if p.Number == number {
-					ref.Target, ref.Path, ref.Anchor = d, d.Path, p.Section.Anchor
-					return true
-				}
+		if d == nil {
+			continue
+		}
+		r.c.see(d)
+		for _, p := range d.Patterns {
+			if p.Number == number {
+				ref.Target, ref.Path, ref.Anchor = d, d.Path, p.Section.Anchor
+				return true
 			}
 		}
 	}
-	if unseen == nil {
-		return false
-	}
-	r.assumed = append(r.assumed, assumption{target: unseen, pattern: number, title: strings.Clone(title)})
-	ref.Target, ref.Path = unseen, unseen.Path
-	return true
+	return false
 }

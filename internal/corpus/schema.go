@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -316,4 +317,12 @@ func (t *Table) Text(row *parse.Row, column string) string {
 		return strings.TrimSpace(cell.Prose.Text)
 	}
 	return ""
+}
+
+// roleOf returns the role of the references in a table.
+func (d *Document) roleOf(t *parse.Table) Role {
+	if s := d.Schema(t); s != nil {
+		return cmp.Or(s.Role, InProse)
+	}
+	return InProse
 }

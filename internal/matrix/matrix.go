@@ -76,11 +76,11 @@ func columns(c *corpus.Corpus) []column {
 	}
 	titles := map[int]string{}
 	for _, d := range c.Domains {
-		for _, p := range d.Principles {
-			for _, n := range p.CoreNumbers() {
+		for i, def := range d.First.Text().Principles {
+			for _, n := range d.Principles[i].CoreNumbers() {
 				titles[n] = ""
 			}
-			for _, m := range p.Definition.Cores {
+			for _, m := range def.Cores {
 				titles[m.Number] = cmp.Or(strings.TrimSpace(citedTitle.FindString(m.After())), titles[m.Number])
 			}
 		}
@@ -172,9 +172,9 @@ func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 		}
 		rows, written := 0, 0
 		for _, doc := range d.Documents {
-			counts := doc.Counts()
-			rows += counts.Stated
-			if counts.Stated > 0 || counts.Rows == 0 { // atelier new leaves all rows blank
+			stated := len(doc.StatedViolations())
+			rows += stated
+			if stated > 0 || len(doc.Violations) == 0 { // atelier new leaves all rows blank
 				written++
 			}
 		}

@@ -1,9 +1,12 @@
 package parse
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"atelier/internal/source"
 )
@@ -24,65 +27,81 @@ func Slug(text string) string {
 	return b.String()
 }
 
-// Anchors allocates the ids of one page. The checker and the site share it,
-// so that a fragment which passes the check works on the page.
+// Anchors are the ids of one page. The checker and the site share them, so a fragment that
+// passes the check works on the page.
 type Anchors struct {
-	ids   map[string]source.Span
-	next  map[string]int
-	order []string
-	fold  map[string]string // lower-cased id -> id
+	ids    []string
+	places []source.Span
+	sorted []int32 // indexes of ids, by their lowercase form and then by the id itself
+
+	// taken has the last number that was appended to each id. It is nil after the parse.
+	taken map[string]int
 }
 
-// NewAnchors is an empty allocator.
-func NewAnchors() *Anchors {
-	return &Anchors{ids: map[string]source.Span{}, next: map[string]int{}, fold: map[string]string{}}
-}
-
-// Heading allocates the id of a heading: its slug, or that with "-1", "-2" and
-// so on where ids already taken need it. Where no character of the text is left
-// ("## $?"), the slug is "section", as sites have it: GitHub gives such a heading
-// no name that a link could have.
-func (a *Anchors) Heading(text string, at source.Span) string {
-	slug := Slug(text)
-	if slug == "" {
-		slug = "section"
-	}
+// heading returns a new id for a heading: its slug, with "-1", "-2", and so on if that is
+// taken. If nothing is left of the text, as in "## $?", the slug is "section".
+func (a *Anchors) heading(text string, at source.Span) string {
+	slug := cmp.Or(Slug(text), "section")
 	id := slug
-	for {
-		if _, taken := a.ids[id]; !taken {
-			break
-		}
-		a.next[slug]++
-		id = slug + "-" + strconv.Itoa(a.next[slug])
+	for !a.add(id, at) {
+		a.taken[slug]++
+		id = slug + "-" + strconv.Itoa(a.taken[slug])
 	}
-	a.add(id, at)
 	return id
 }
 
-// Explicit records an id that raw HTML sets.
-func (a *Anchors) Explicit(id string, at source.Span) {
-	if _, taken := a.ids[id]; !taken && id != "" {
-		a.add(id, at)
+// add records an id, and reports whether it was free.
+func (a *Anchors) add(id string, at source.Span) bool {
+	if _, taken := a.taken[id]; taken || id == "" {
+		return false
 	}
+	a.taken[id] = 0
+	a.sorted = append(a.sorted, int32(len(a.ids)))
+	a.ids, a.places = append(a.ids, id), append(a.places, at)
+	return true
 }
 
-func (a *Anchors) add(id string, at source.Span) {
-	a.ids[id] = at
-	a.order = append(a.order, id)
-	folded := strings.ToLower(id)
-	if _, taken := a.fold[folded]; !taken {
-		a.fold[folded] = id
-	}
+// finish makes the ids ready for searching.
+func (a *Anchors) finish() {
+	a.taken = nil
+	slices.SortFunc(a.sorted, func(i, j int32) int { return a.compare(i, a.ids[j]) })
 }
 
-// Lookup is the place of an id.
+func (a *Anchors) compare(i int32, id string) int {
+	return cmp.Or(a.compareFold(i, id), strings.Compare(a.ids[i], id))
+}
+
+// compareFold compares ids without regard to case. It stops at the first difference,
+// because ids can be very long.
+func (a *Anchors) compareFold(i int32, id string) int {
+	for _, own := range a.ids[i] {
+		other, size := utf8.DecodeRuneInString(id)
+		if size == 0 {
+			return 1
+		}
+		if own != other && unicode.ToLower(own) != unicode.ToLower(other) {
+			return cmp.Compare(unicode.ToLower(own), unicode.ToLower(other))
+		}
+		id = id[size:]
+	}
+	return -len(id)
+}
+
+// Lookup returns the place of an id.
 func (a *Anchors) Lookup(id string) (source.Span, bool) {
-	at, ok := a.ids[id]
-	return at, ok
+	if i, found := slices.BinarySearchFunc(a.sorted, id, a.compare); found {
+		return a.places[a.sorted[i]], true
+	}
+	return source.Span{}, false
 }
 
-// Fold is the id that equals the given one but for case, or "".
-func (a *Anchors) Fold(id string) string { return a.fold[strings.ToLower(id)] }
+// Fold returns an id that differs from the given one only in case, or "".
+func (a *Anchors) Fold(id string) string {
+	if i, found := slices.BinarySearchFunc(a.sorted, id, a.compareFold); found {
+		return a.ids[a.sorted[i]]
+	}
+	return ""
+}
 
-// All are the ids in order of allocation.
-func (a *Anchors) All() []string { return a.order }
+// All returns the ids in the order of the page.
+func (a *Anchors) All() []string { return a.ids }

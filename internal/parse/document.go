@@ -26,6 +26,8 @@ type Document struct {
 	// heading, or "".
 	Title     string
 	TitleSpan source.Span
+	// Lead is the first paragraph that is long enough to describe the document, or "".
+	Lead string
 
 	Sections []*Section
 	// Blocks are by offset; no two overlap.
@@ -38,10 +40,8 @@ type Document struct {
 	// HTMLLinks are the links and images of raw HTML, which are not among Links.
 	HTMLLinks []*Link
 	Mentions  []*Mention
-	// Paths are the paths that it mentions, Loose the texts that may be meant
-	// as links, and Tags the number of texts in brackets that stand alone, all
-	// outside of generated blocks.
-	Paths     []string
+	// Loose are texts that may be meant as links, and Tags counts other texts in brackets.
+	// Both leave out generated blocks.
 	Loose     []LooseLink
 	Tags      int
 	Generated []*Generated
@@ -102,12 +102,21 @@ type Section struct {
 	// Annotation is the closing parenthesis of the heading, empty where it
 	// names nothing.
 	Annotation source.Span
-	Principles []*Mention
-	Cores      []*Mention
-	IDs        []*Mention
-	CrossLinks []*Mention
-	Setext     bool
+	*Named
+	// Parent is the section around this one, or nil.
+	Parent *Section
+	Setext bool
+	// HasCode and HasComparison say what the section or one of its subsections contains.
+	HasCode, HasComparison bool
 }
+
+// Named is what the annotation of a heading names.
+type Named struct {
+	Principles, Cores, IDs, CrossLinks []*Mention
+}
+
+// unnamed is shared by all sections without an annotation.
+var unnamed = &Named{}
 
 // Annotated reports whether the heading's parenthesis names anything.
 func (s *Section) Annotated() bool {

@@ -28,6 +28,7 @@ func readHeading(d *Document, s *Section) {
 	if open < 0 {
 		return
 	}
+	s.Named = &Named{}
 	crossLinks := len(text)
 	if i := strings.Index(text[open:], "cross-link"); i >= 0 {
 		crossLinks = open + i

@@ -201,7 +201,7 @@ func (c *collector) tag(n ast.Node, tokens *html.Tokenizer, kind html.TokenType,
 			}
 		}
 		if string(key) == "id" || string(key) == "name" {
-			c.doc.Anchors.Explicit(string(value), span)
+			c.doc.Anchors.add(string(value), span)
 		}
 	}
 	if t.Fate = fate(t, n); t.Fate == Unknown && component {
@@ -316,7 +316,7 @@ func (c *collector) htmlHeadings(pieces []HTMLPiece) {
 		case start >= 0 && pieces[start].Tag.Tag == p.Tag.Tag:
 			at, text := pieces[start].Tag.Span, htmlText(pieces[start:i])
 			if text != "" {
-				c.doc.Anchors.Heading(text, at)
+				c.doc.Anchors.heading(text, at)
 			} else {
 				text = htmlAlt(pieces[start:i])
 			}

@@ -156,7 +156,7 @@ func (d *Document) unspacedHeading(b *Block, line source.Span) (*Definition, byt
 		span := source.Span{Start: start, End: start + len(text)}
 		return &Definition{
 			ID: string(letter) + strconv.Itoa(number), Number: number, Title: rest.title,
-			Section:    &Section{Level: level, Text: text, Title: text, Block: b, Span: span, Body: source.Span{Start: line.Start}},
+			Section:    &Section{Named: unnamed, Level: level, Text: text, Title: text, Block: b, Span: span, Body: source.Span{Start: line.Start}},
 			NumberSpan: source.Span{Start: start, End: start + end},
 			TitleSpan:  source.Span{Start: span.End - len(rest.title), End: span.End},
 			Malformed:  "no space follows the “" + strings.Repeat("#", level) + "”",

@@ -149,13 +149,8 @@ func (b *Block) within(start, end int) []*Mention {
 	return b.Mentions[at(start):at(end)]
 }
 
-// After is the text that follows the mention in its block, at least its next words.
-func (m *Mention) After() string {
-	if m.Block == nil {
-		return m.Title // see [Alone]
-	}
-	return m.Block.Prose.Text[m.End:]
-}
+// After returns the text that follows the mention in its block.
+func (m *Mention) After() string { return m.Block.Prose.Text[m.End:] }
 
 // Before is the text before the mention in its block.
 func (m *Mention) Before() string { return m.Block.Prose.Text[:m.Start] }

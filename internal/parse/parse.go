@@ -56,7 +56,7 @@ func TooLarge(path string, size int64) *Document {
 }
 
 func newDocument(file *source.File) *Document {
-	return &Document{File: file, Anchors: NewAnchors(), body: -1}
+	return &Document{File: file, Anchors: &Anchors{}, body: -1}
 }
 
 // File parses a file that is known to be text. The prefixes are those of the ids of principles, such as
@@ -74,7 +74,7 @@ func File(file *source.File, prefixes ...string) *Document {
 	if d.tooCostly(spent) {
 		return d
 	}
-	d.body = body
+	d.body, d.Anchors.taken = body, map[string]int{}
 
 	c := &collector{doc: d, src: src, tagsIn: map[ast.Node][]*RawHTML{}}
 	c.definitions(tree)
@@ -219,7 +219,7 @@ func (c *collector) paragraph(n ast.Node, ctx context) {
 }
 
 func (c *collector) heading(n *ast.Heading, ctx context) {
-	s := &Section{Level: n.Level}
+	s := &Section{Level: n.Level, Named: unnamed}
 	c.section = s
 	c.doc.Sections = append(c.doc.Sections, s)
 	span := linesSpan(n)
@@ -236,7 +236,7 @@ func (c *collector) heading(n *ast.Heading, ctx context) {
 		start = span.Start
 	}
 	s.Body.Start = c.doc.File.LineSpan(c.doc.File.Line(start)).Start
-	s.Anchor = c.doc.Anchors.Heading(s.Block.Prose.anchorText(), span)
+	s.Anchor = c.doc.Anchors.heading(s.Block.Prose.anchorText(), span)
 	if s.Title = s.Text; s.Title == "" {
 		s.Title = imageTitle(n, c.doc.File.Text)
 	}
@@ -366,6 +366,7 @@ func (c *collector) finish() {
 	for _, tags := range c.tagsIn {
 		pairTags(tags)
 	}
+	d.Anchors.finish()
 	endSections(d)
 	d.readComments(c.comments)
 	d.markGenerated()
@@ -380,13 +381,8 @@ func (c *collector) finish() {
 	}
 	sort.SliceStable(d.Mentions, func(i, j int) bool { return d.Mentions[i].Span.Start < d.Mentions[j].Span.Start })
 	BoundRanges(d.File.Text, d.Mentions)
-	seen := map[string]bool{}
 	for i, m := range d.Mentions {
 		m.Index = i
-		if m.Kind == PathMention && !m.Block.Generated && !seen[m.Path] {
-			seen[m.Path] = true
-			d.Paths = append(d.Paths, m.Path)
-		}
 	}
 	sort.SliceStable(d.Links, func(i, j int) bool { return d.Links[i].Span.Start < d.Links[j].Span.Start })
 	for _, s := range d.Sections {
@@ -396,6 +392,7 @@ func (c *collector) finish() {
 	d.readDefinitions()
 	d.readRelations()
 	d.readClaims()
+	d.summarize()
 }
 
 // endSections gives every section its end: the next heading of its level or a
@@ -406,6 +403,9 @@ func endSections(d *Document) {
 		for len(open) > 0 && open[len(open)-1].Level >= s.Level {
 			open[len(open)-1].Body.End = s.Body.Start
 			open = open[:len(open)-1]
+		}
+		if len(open) > 0 {
+			s.Parent = open[len(open)-1]
 		}
 		open = append(open, s)
 	}

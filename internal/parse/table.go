@@ -1,6 +1,7 @@
 package parse
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -226,4 +227,12 @@ func (g gfmTables) Transform(node *ast.Paragraph, reader text.Reader, pc parser.
 		}
 	}
 	g.ParagraphTransformer.Transform(node, reader, pc)
+}
+
+// IsComparison reports whether a table compares choices: the first cell of each row is bold.
+func (t *Table) IsComparison() bool {
+	return !t.Generated && len(t.Header) > 1 && len(t.Rows) > 0 && !slices.ContainsFunc(t.Rows, func(row *Row) bool {
+		p := row.Cells[0].Prose
+		return p.Text == "" || !slices.Contains(p.Inlines, Inline{Kind: StrongText, End: len(p.Text)})
+	})
 }

@@ -139,16 +139,11 @@ func newItem(c *corpus.Corpus, d *corpus.Domain, v *corpus.Violation) *Item {
 	primary, secondary := v.Breaches()
 	item := &Item{
 		Kind: Violation, Domain: d, Document: v.Document, Principles: primary, Secondary: secondary, Text: source.OneLine(v.Text),
-		Sources: []Source{{v.Document.Path, v.Document.File.Line(v.Row.Span.Start)}},
+		Sources: []Source{{v.Document.Path, v.Document.File.Line(v.Span.Start)}},
 	}
 	item.stem = leading(item.Text)
-	if len(v.Row.Cells) > 0 {
-		prose := v.Row.Cells[0].Prose
-		item.words = partsOf(prose, 0, len(prose.Text))
-	}
-	// A row belongs to the one anti-pattern of its domain that it names.
-	if len(v.AntiPatterns) == 1 && c.DomainByName(c.SlugDomain(v.AntiPatterns[0].Text)) == d {
-		item.AntiPattern = v.AntiPatterns[0].Text
+	item.words = split(v.Text, v.Code, 0)
+	if item.AntiPattern = c.AntiPatternOf(v); item.AntiPattern != "" {
 		item.stem = strings.TrimPrefix(item.AntiPattern, d.Short+"-")
 		item.words = unlabelled(item.words, item.AntiPattern)
 	}

@@ -2,7 +2,6 @@ package review
 
 import (
 	"regexp"
-	"sort"
 	"strings"
 	"unicode/utf8"
 
@@ -19,21 +18,29 @@ type part struct {
 
 var spaces = regexp.MustCompile(`\s+`)
 
-// partsOf are the words and the code of a prose from one offset to another.
-func partsOf(p *parse.Prose, start, end int) []part {
+// partsOf returns the words and the code of a prose from one offset to another.
+func partsOf(p *parse.Prose, start, end int) []part { return split(p.Text[:end], p.Code(), start) }
+
+// split divides a text into words and code, starting at an offset.
+func split(text string, code []parse.Range, start int) []part {
 	var out []part
 	add := func(end int, code bool) {
-		if text := spaces.ReplaceAllString(p.Text[start:end], " "); text != "" {
-			out = append(out, part{text, code})
+		piece := text[start:end]
+		if strings.Contains(piece, "  ") || strings.ContainsAny(piece, "\t\n\f\r") {
+			piece = spaces.ReplaceAllString(piece, " ")
+		}
+		if piece != "" {
+			out = append(out, part{piece, code})
 		}
 		start = end
 	}
-	code := p.Code()
-	for i := sort.Search(len(code), func(i int) bool { return code[i].Start >= start }); i < len(code) && code[i].End <= end; i++ {
-		add(code[i].Start, false)
-		add(code[i].End, true)
+	for _, r := range code {
+		if r.Start >= start && r.End <= len(text) {
+			add(r.Start, false)
+			add(r.End, true)
+		}
 	}
-	add(end, false)
+	add(len(text), false)
 	return out
 }
 

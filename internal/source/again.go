@@ -9,8 +9,8 @@ import (
 
 // again reads the text of a file a second time.
 type again struct {
-	read    func() []byte
-	changed func()
+	read    func(path string) []byte
+	changed func(path string)
 	sum     uint64 // of the bytes that were parsed
 	size    int    // of the text
 
@@ -20,34 +20,38 @@ type again struct {
 
 var seed = maphash.MakeSeed()
 
-// Light is the file without its text. If somebody asks for a part of it, it is read again. If the
-// bytes aren't those from before, changed is called, and the text is blank: nothing that was
-// computed from the file may be used then.
-func (f *File) Light(read func() []byte, changed func()) *File {
-	if f.again != nil {
-		return f
-	}
-	return &File{Path: f.Path, LineEnd: f.LineEnd, again: &again{
-		read: read, changed: changed, sum: maphash.String(seed, f.content), size: len(f.Text), file: weak.Make(f),
+// Forget frees the text. A method that needs it calls read. If the bytes aren't the same as
+// before, it calls changed and uses a blank text, so its result must be discarded.
+//
+// Nobody else may use the file during Forget or [File.Recall].
+func (f *File) Forget(read func(path string) []byte, changed func(path string)) {
+	*f = File{Path: f.Path, LineEnd: f.LineEnd, again: &again{
+		read: read, changed: changed, sum: maphash.String(seed, f.content), size: len(f.Text),
 	}}
 }
 
-// whole is the file with its text.
+// Recall undoes [File.Forget].
+func (f *File) Recall() { *f = *f.whole() }
+
+// whole returns the file with its text.
 func (f *File) whole() *File {
-	a := f.again
-	if a == nil {
+	if f.again == nil {
 		return f
 	}
+	return f.again.load(f.Path)
+}
+
+func (a *again) load(path string) *File {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	file := a.file.Value()
 	if file == nil {
-		content := a.read()
+		content := a.read(path)
 		if maphash.Bytes(seed, content) != a.sum {
-			a.changed()
+			a.changed(path)
 			content = []byte(strings.Repeat(" ", a.size))
 		}
-		file = NewFile(f.Path, content)
+		file = NewFile(path, content)
 		a.file = weak.Make(file)
 	}
 	return file

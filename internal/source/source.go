@@ -41,12 +41,12 @@ type Position struct {
 	Line, Column int
 }
 
-// A File is the immutable text of one corpus file.
+// A File is the text of one corpus file.
 type File struct {
 	// Path is slash-separated and relative to the corpus root.
 	Path string
-	// Text is the normalised text: no byte-order mark, LF line ends. It is empty in a
-	// file that [File.Light] gives; the methods work all the same.
+	// Text is the normalised text: no byte-order mark, LF line ends. It is empty after
+	// [File.Forget], but the methods still work.
 	Text string
 	// LineEnd is what ends the first line of the file on disk, so that what is
 	// written back can keep it: "\n", "\r\n" or "\r".

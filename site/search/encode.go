@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"atelier/internal/source"
 )
 
 // The index is written as classic scripts, since those are what a page from
@@ -50,8 +52,9 @@ func quote(text string) string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// Shards are all scripts of the index, the directory first.
+// Shards are all scripts of the index, the directory first. You can't add pages afterward.
 func (x *Index) Shards() []Shard {
+	x.finished.Do(x.finish)
 	terms, firsts := x.termShards()
 	var texts []Shard
 	for at := range slices.Chunk(x.units, unitsPerShard) {
@@ -85,19 +88,19 @@ func (x *Index) directory(firsts []string) string {
 		}
 		w.gamma(n + 1)
 	}
-	page := 0
-	for i, u := range x.units {
-		w.gamma((u.Page-page+len(x.pages))%len(x.pages) + 1)
-		page = u.Page
-		w.bits(x.lengths[i], 3)
-		w.gamma(x.titleParts[i] + 1)
+	page, average := 0, x.averageLength()
+	for _, u := range x.units {
+		w.gamma((u.page-page+len(x.pages))%len(x.pages) + 1)
+		page = u.page
+		w.bits(lengthClass(u.length, average), 3)
+		w.gamma(u.titleParts + 1)
 	}
 	lines := []string{strings.Join(firsts, " "), w.String(), x.synonymLine()}
 	for i, p := range x.pages {
 		if i == 0 || p.Place != x.pages[i-1].Place {
-			lines = append(lines, "\t"+plain(p.Place))
+			lines = append(lines, "\t"+source.OneLine(p.Place))
 		}
-		lines = append(lines, p.URL+"\t"+plain(p.Title))
+		lines = append(lines, p.URL+"\t"+source.OneLine(p.Title))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -122,7 +125,7 @@ func (x *Index) termShards() (out []Shard, firsts []string) {
 			firsts = append(firsts, term)
 		}
 		previous = writeTerm(&terms, previous, term)
-		x.writePostings(&lists, x.postings[term])
+		x.writePostings(&lists, *x.postings[term])
 	}
 	flush()
 	return out, firsts
@@ -134,8 +137,8 @@ func (x *Index) writePostings(w *bitWriter, ps []posting) {
 	units := make([]int, len(ps))
 	var other []int
 	for i, p := range ps {
-		units[i] = int(p.unit)
-		if p.grade != bodyOnce {
+		units[i] = p.unit()
+		if p.grade() != bodyOnce {
 			other = append(other, i)
 		}
 	}
@@ -144,10 +147,10 @@ func (x *Index) writePostings(w *bitWriter, ps []posting) {
 	w.below(len(other), len(ps)+1)
 	w.interpolative(other, 0, len(ps)-1)
 	for _, i := range other {
-		for range ps[i].grade - 1 {
+		for range ps[i].grade() - 1 {
 			w.bits(1, 1)
 		}
-		if ps[i].grade < grades-1 {
+		if ps[i].grade() < grades-1 {
 			w.bits(0, 1)
 		}
 	}
@@ -168,28 +171,31 @@ func writeTerm(b *strings.Builder, previous, term string) string {
 // ViolationAddress is what the addresses of violations start with.
 const ViolationAddress = "#a-violation-"
 
-// unitShard is a line for each unit: kind, label, excerpt, address, note. An address
-// that follows from the label is a dot, and what is empty at the end is left out.
-func unitShard(units []Unit) string {
-	var b strings.Builder
-	for _, u := range units {
-		address := u.Address
-		if u.Address == expectedAddress(u) {
-			address = "."
-		} else if number, ok := strings.CutPrefix(u.Address, ViolationAddress); ok && u.Kind == Violation {
-			address = number
-		}
-		line := fmt.Sprintf("%s%s\t%s\t%s\t%s", u.Kind, plain(u.Label), plain(u.Excerpt), address, plain(u.Note))
-		b.WriteString(strings.TrimSuffix(strings.TrimSuffix(line, "\t"), "\t.") + "\n")
+// unitShard has a line for each unit.
+func unitShard(units []indexed) string {
+	lines := make([]string, len(units))
+	for i, u := range units {
+		lines[i] = u.line
 	}
-	return strings.TrimSuffix(b.String(), "\n")
+	return strings.Join(lines, "\n")
 }
 
-func plain(text string) string { return strings.Join(strings.Fields(text), " ") }
+// unitLine has the kind, label, excerpt, address, and note of a unit. An address that follows
+// from the label is a dot. Empty fields at the end are left out.
+func unitLine(u *Unit) string {
+	address := u.Address
+	if number, ok := strings.CutPrefix(u.Address, ViolationAddress); ok && u.Kind == Violation {
+		address = number
+	} else if u.Address == expectedAddress(u) {
+		address = "."
+	}
+	line := string(u.Kind) + source.OneLine(u.Label) + "\t" + source.OneLine(u.Excerpt) + "\t" + address + "\t" + source.OneLine(u.Note)
+	return strings.TrimSuffix(strings.TrimSuffix(line, "\t"), "\t.")
+}
 
 // expectedAddress is the address that the client gives a unit without one.
-func expectedAddress(u Unit) string {
-	first, _, _ := strings.Cut(strings.ToLower(plain(u.Label)), " ")
+func expectedAddress(u *Unit) string {
+	first, _, _ := strings.Cut(strings.ToLower(source.OneLine(u.Label)), " ")
 	switch u.Kind {
 	case Document:
 		return ""
@@ -206,7 +212,7 @@ func expectedAddress(u Unit) string {
 			return unicode.ToLower(r)
 		}
 		return -1
-	}, plain(u.Label))
+	}, source.OneLine(u.Label))
 }
 
 // spellingShard is the words, and in bits how many units hold each.
@@ -214,9 +220,12 @@ func (x *Index) spellingShard() string {
 	var terms strings.Builder
 	var counts bitWriter
 	previous := ""
-	for _, term := range x.spelling {
+	for _, term := range x.terms {
+		if !x.spells(term) {
+			continue
+		}
 		previous = writeTerm(&terms, previous, term)
-		counts.gamma(len(x.postings[term]))
+		counts.gamma(len(*x.postings[term]))
 	}
 	return terms.String() + separator + counts.String()
 }

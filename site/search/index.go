@@ -2,10 +2,10 @@ package search
 
 import (
 	"cmp"
-	"iter"
 	"math/bits"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf16"
 )
@@ -35,8 +35,6 @@ type Page struct {
 // A Unit is what a search finds.
 type Unit struct {
 	Kind Kind
-	// Page is an index into the pages. The units of a page stand together.
-	Page int
 	// Address is where the unit is, relative to its page: "" is the page
 	// itself, "#fragment" a place in it, "p4.html" a page beside it.
 	Address string
@@ -100,136 +98,113 @@ func impact(g grade, length int) int {
 	return 100 * tf / (saturation + tf)
 }
 
-// A posting says that a unit holds a term.
-type posting struct {
-	unit  int32
-	grade grade
+// A posting says that a unit has a term: the number of the unit, and three bits with the grade.
+type posting uint32
+
+func newPosting(unit int, g grade) posting { return posting(unit)<<3 | posting(g) }
+
+func (p posting) unit() int    { return int(p >> 3) }
+func (p posting) grade() grade { return grade(p & 7) }
+
+// An indexed is what the index keeps of a unit.
+type indexed struct {
+	line       string // in its shard
+	page, rank int
+	length     int // the number of terms in its body
+	titleParts int // the number of different parts of the words in its title
 }
 
-// An Index is what queries are answered from.
+// An Index answers queries.
 type Index struct {
 	pages []Page
-	units []Unit
-	// titleParts is the number of different parts of the words in each unit's title.
-	titleParts []int
-	// lengths are the length classes of the units.
-	lengths []int
+	units []indexed
 	// terms are sorted by UTF-16 code units, as the client compares them.
 	terms    []string
-	postings map[string][]posting
-	spelling []string
+	postings map[string]*[]posting
 	synonyms map[string][]string
+	finished sync.Once
 }
 
-// New makes the index of units, of which it keeps no texts. Synonyms are what else a word
-// may be called, beside those that everybody knows.
-func New(pages []Page, units iter.Seq[Unit], synonyms map[string][]string) *Index {
-	x := &Index{pages: pages, postings: map[string][]posting{}, synonyms: synonyms}
-	r := &reader{ids: map[string]int32{}}
-	total := 0
-	for u := range units {
-		n := r.read(u)
-		total += n
-		x.lengths = append(x.lengths, n)
-		x.titleParts = append(x.titleParts, different(parts(u.Title)))
-		u.IDs, u.Title, u.Headings, u.Body = nil, "", "", ""
-		x.units = append(x.units, u)
+// New returns an empty index. Synonyms are other names for words, in addition to the built-in ones.
+func New(synonyms map[string][]string) *Index {
+	return &Index{postings: map[string]*[]posting{}, synonyms: synonyms}
+}
+
+// Add adds a page with its units. The index keeps none of their memory.
+func (x *Index) Add(p Page, units []*Unit) {
+	for _, u := range units {
+		length := x.addTerms(u.Body, bodyOnce)
+		x.addTerms(u.Headings, headingsGrade)
+		x.addTerms(u.Title, titleGrade)
+		for _, id := range u.IDs {
+			for word := range words(id) {
+				x.addTerm(word, idGrade) // the parts of an id are other names
+			}
+		}
+		x.units = append(x.units, indexed{unitLine(u), len(x.pages), u.Kind.Rank(), length, different(parts(u.Title))})
 	}
-	average := max(1, total/max(1, len(x.units)))
-	for i, length := range x.lengths {
-		x.lengths[i] = lengthClass(length, average)
+	x.pages = append(x.pages, Page{p.URL, strings.Clone(p.Title), strings.Clone(p.Place)})
+}
+
+// addTerms adds the terms of a text to the next unit, and returns their number.
+func (x *Index) addTerms(text string, g grade) (n int) {
+	for term := range Terms(text) {
+		x.addTerm(term, g)
+		n++
 	}
-	x.sort(r.lists)
-	for i, term := range r.terms {
-		x.postings[term] = r.lists[i]
+	return n
+}
+
+// addTerm adds a term to the next unit. If the unit has the term already, the later grade counts.
+func (x *Index) addTerm(term string, g grade) {
+	list, unit := x.postings[term], len(x.units)
+	switch {
+	case list == nil:
+		x.postings[strings.Clone(term)] = &[]posting{newPosting(unit, g)}
+	case (*list)[len(*list)-1].unit() != unit:
+		*list = append(*list, newPosting(unit, g))
+	default:
+		(*list)[len(*list)-1] = newPosting(unit, max(g, bodyOften))
 	}
-	x.dropFoundByParts()
-	for term := range x.postings {
+}
+
+// finish sorts the units by the ranks of their kinds. The client recognizes rows by that, and
+// units that are close together need fewer bits.
+func (x *Index) finish() {
+	units, place := make([]indexed, 0, len(x.units)), make([]int, len(x.units))
+	for rank := range Violation.Rank() + 1 {
+		for i, u := range x.units {
+			if u.rank == rank {
+				place[i], units = len(units), append(units, u)
+			}
+		}
+	}
+	x.units = units
+	for term, list := range x.postings {
+		if foundByParts(term, *list) {
+			continue
+		}
 		x.terms = append(x.terms, term)
+		for i, p := range *list {
+			(*list)[i] = newPosting(place[p.unit()], p.grade())
+		}
+		slices.Sort(*list)
 	}
 	slices.SortFunc(x.terms, compareUTF16)
-	for _, term := range x.terms {
-		if x.spells(term) {
-			x.spelling = append(x.spelling, term)
-		}
-	}
-	return x
 }
 
-// sort puts the units in the order of the ranks of their kinds: the client tells rows by
-// that, and lists of units that stand close together are short.
-func (x *Index) sort(lists [][]posting) {
-	order := make([]int, len(x.units))
-	for i := range order {
-		order[i] = i
+// averageLength returns the average number of terms in the body of a unit, at least 1.
+func (x *Index) averageLength() int {
+	total := 0
+	for _, u := range x.units {
+		total += u.length
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(x.units[a].Kind.Rank(), x.units[b].Kind.Rank()) })
-	units, lengths, titleParts, place := x.units, x.lengths, x.titleParts, make([]int32, len(order))
-	x.units, x.lengths, x.titleParts = nil, nil, nil
-	for i, from := range order {
-		place[from] = int32(i)
-		x.units, x.lengths, x.titleParts = append(x.units, units[from]), append(x.lengths, lengths[from]), append(x.titleParts, titleParts[from])
-	}
-	for _, list := range lists {
-		for i := range list {
-			list[i].unit = place[list[i].unit]
-		}
-		slices.SortFunc(list, func(a, b posting) int { return cmp.Compare(a.unit, b.unit) })
-	}
-}
-
-// A reader collects the terms of units, one unit after another.
-type reader struct {
-	ids   map[string]int32 // places of terms in the lists
-	terms []string
-	lists [][]posting
-	units int32
-}
-
-// read adds a unit, each term with the grade of the best field that has it, and returns the
-// number of terms in its text.
-func (r *reader) read(u Unit) int {
-	length := 0
-	for term := range Terms(u.Body) {
-		r.add(term, bodyOnce)
-		length++
-	}
-	for term := range Terms(u.Headings) {
-		r.add(term, headingsGrade)
-	}
-	for term := range Terms(u.Title) {
-		r.add(term, titleGrade)
-	}
-	for _, id := range u.IDs {
-		for _, word := range Words(id) {
-			r.add(word, idGrade) // ids are whole: their parts are other names
-		}
-	}
-	r.units++
-	return length
-}
-
-func (r *reader) add(term string, g grade) {
-	id, known := r.ids[term]
-	if !known {
-		id = int32(len(r.terms))
-		term = strings.Clone(term) // not all of the text that it is from
-		r.ids[term] = id
-		r.terms, r.lists = append(r.terms, term), append(r.lists, nil)
-	}
-	list := r.lists[id]
-	if n := len(list); n == 0 || list[n-1].unit != r.units {
-		r.lists[id] = append(list, posting{r.units, g})
-	} else if g == bodyOnce {
-		list[n-1].grade = bodyOften
-	} else {
-		list[n-1].grade = g
-	}
+	return max(1, total/max(1, len(x.units)))
 }
 
 // rows is the number of units before the first that is a mere row of a table.
 func (x *Index) rows() int {
-	n := slices.IndexFunc(x.units, func(u Unit) bool { return u.Kind.Rank() == 2 })
+	n := slices.IndexFunc(x.units, func(u indexed) bool { return u.rank == Violation.Rank() })
 	if n < 0 {
 		return len(x.units)
 	}
@@ -265,15 +240,10 @@ func lengthClass(length, average int) int {
 	return len(lengthClasses) - 1
 }
 
-// dropFoundByParts removes the joined words that stand in the text of one or two
-// units alone. They would be a quarter of all terms, and a query for one of them
-// still finds those units, which have all its parts.
-func (x *Index) dropFoundByParts() {
-	for term, ps := range x.postings {
-		if len(ps) <= 2 && onlyInBody(ps) && !isCode(term) && len(Parts(term)) > 1 {
-			delete(x.postings, term)
-		}
-	}
+// foundByParts reports whether a term is a joined word that only the text of one or two units
+// has. Such words would be a quarter of all terms, and a query finds them by their parts.
+func foundByParts(term string, ps []posting) bool {
+	return len(ps) <= 2 && onlyInBody(ps) && !isCode(term) && len(Parts(term)) > 1
 }
 
 // weight is the inverse document frequency of a term that n of all units hold.
@@ -285,8 +255,8 @@ func (x *Index) spells(term string) bool {
 	if len(term) < 4 || !letters(term) {
 		return false
 	}
-	ps := x.postings[term]
-	return len(ps) >= 8 || slices.ContainsFunc(ps, func(p posting) bool { return gradeClass[p.grade] <= inTitle })
+	ps := *x.postings[term]
+	return len(ps) >= 8 || slices.ContainsFunc(ps, func(p posting) bool { return gradeClass[p.grade()] <= inTitle })
 }
 
 func letters(word string) bool {
@@ -332,5 +302,5 @@ func compareUTF16(a, b string) int {
 }
 
 func onlyInBody(ps []posting) bool {
-	return !slices.ContainsFunc(ps, func(p posting) bool { return gradeClass[p.grade] != inBody })
+	return !slices.ContainsFunc(ps, func(p posting) bool { return gradeClass[p.grade()] != inBody })
 }

@@ -30,7 +30,7 @@ func TestShards(t *testing.T) {
 			t.Fatal("two indexes of the same units differ")
 		}
 	}
-	if names := len(search.New(nil, func(func(search.Unit) bool) {}, nil).Shards()); names != 2 {
+	if names := len(search.New(nil).Shards()); names != 2 {
 		t.Errorf("an index of nothing has %d shards, want the directory and the spelling", names)
 	}
 }

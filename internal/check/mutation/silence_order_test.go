@@ -4,12 +4,10 @@ import (
 	"bytes"
 	"encoding/json"
 	"io/fs"
-	"maps"
 	"math/rand/v2"
 	"regexp"
 	"runtime"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"testing/fstest"
 
@@ -118,20 +116,13 @@ func TestParts(t *testing.T) {
 	for name, corpusOf := range map[string]func(*testing.T) fstest.MapFS{"faulty": oddCorpus, "seed": seedCorpus} {
 		t.Run(name, func(t *testing.T) {
 			files := corpusOf(t)
-			maps.DeleteFunc(files, func(name string, _ *fstest.MapFile) bool { return strings.HasPrefix(name, "review/") })
 			in := check.Inspect(rules.All(), nil)
-			var divided atomic.Bool // parts are checked in parallel
-			loader := &corpus.Loader{Part: func(c *corpus.Corpus) bool {
-				if c.IsPart() {
-					divided.Store(true)
-				}
-				return in.Part(c)
-			}}
+			loader := &corpus.Loader{Part: in.Part, Limit: 1}
 			c, err := loader.Load(t.Context(), files, config.Default())
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !divided.Load() {
+			if !c.Closed() {
 				t.Fatal("the corpus was checked as a whole")
 			}
 			whole := load(t, files)

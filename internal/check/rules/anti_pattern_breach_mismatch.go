@@ -142,7 +142,7 @@ func breachMismatch(c *corpus.Corpus, d *corpus.Document, b breach) *diag.Diagno
 	for _, a := range b.patterns {
 		for _, ref := range a.Breaches {
 			if ref.Principle != nil {
-				registered = append(registered, c.Own(ref.Principle))
+				registered = append(registered, ref.Principle)
 			}
 		}
 	}

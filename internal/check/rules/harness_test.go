@@ -83,7 +83,7 @@ func load(t testing.TB, files map[string][]byte, rules []*check.Rule, loader *co
 func found(t testing.TB, files map[string][]byte, rules []*check.Rule) []*diag.Diagnostic {
 	t.Helper()
 	in, options := inspect(t, files, rules)
-	c := load(t, files, rules, &corpus.Loader{Part: in.Part})
+	c := load(t, files, rules, &corpus.Loader{Part: in.Part, Limit: 1})
 	return in.Outcome(c, options).Diagnostics
 }
 

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"slices"
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -15,7 +14,7 @@ var linkBackLink = &check.Rule{
 	Summary:  "a document of a domain links to a newer document of another domain",
 	Part: func(p *check.Pass) {
 		if p.Corpus.Manifest == nil {
-			p.Keep(firstCrossings(p))
+			keepFirstCrossings(p)
 			return
 		}
 		crossings := p.Corpus.Crossings()
@@ -24,12 +23,12 @@ var linkBackLink = &check.Rule{
 				p.Report(backLink(p.Corpus, x))
 			}
 		}
-		p.Keep(placedLinks(p, crossings))
+		keepPlacedLinks(p, crossings)
 	},
 	Run: func(p *check.Pass) {
 		if p.Corpus.Manifest == nil {
-			mutualLinks(p, check.Kept[map[pair]firstLink](p))
-		} else if found := misplacedRow(p.Corpus, slices.Concat(check.Kept[[]placedLink](p)...)); found != nil {
+			mutualLinks(p, check.Kept[firstLink](p))
+		} else if found := misplacedRow(p.Corpus, check.Kept[*placedLink](p)); found != nil {
 			p.Report(found)
 		}
 	},

@@ -1,10 +1,7 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 
 	"atelier/internal/check"
 	"atelier/internal/diag"
@@ -13,17 +10,13 @@ import (
 
 // mutualLinks reports the domains that link to each other, if there is no manifest that
 // says which of them is older.
-func mutualLinks(p *check.Pass, parts []map[pair]firstLink) {
+func mutualLinks(p *check.Pass, links []firstLink) {
 	first := map[pair]firstLink{}
-	for _, part := range parts {
-		maps.Copy(first, part) // each domain is in one part
+	for _, x := range links {
+		first[x.ends] = x
 	}
-	order := slices.SortedFunc(maps.Keys(first), func(a, b pair) int {
-		x, y := first[a], first[b]
-		return cmp.Or(cmp.Compare(x.file.Path, y.file.Path), cmp.Compare(x.span.Start, y.span.Start))
-	})
-	for _, ends := range order {
-		x := first[ends]
+	for _, x := range links {
+		ends := x.ends
 		back, ok := first[pair{ends.to, ends.from}]
 		if !ok || ends.from < ends.to {
 			continue
@@ -41,18 +34,18 @@ func mutualLinks(p *check.Pass, parts []map[pair]firstLink) {
 type pair struct{ from, to string }
 
 type firstLink struct {
+	ends pair
 	file *source.File
 	span source.Span
 }
 
-// firstCrossings is the first link of each domain to each other one.
-func firstCrossings(p *check.Pass) map[pair]firstLink {
-	first := map[pair]firstLink{}
+// keepFirstCrossings keeps the first link of each domain to each other one.
+func keepFirstCrossings(p *check.Pass) {
+	seen := map[pair]bool{}
 	for _, x := range p.Corpus.Crossings() {
-		key := pair{p.Corpus.FolderOf(x.From), x.Folder}
-		if _, ok := first[key]; !ok {
-			first[key] = firstLink{p.File(x.From), x.Span}
+		if ends := (pair{p.Corpus.FolderOf(x.From), x.Folder}); !seen[ends] {
+			seen[ends] = true
+			p.Keep(x.From, firstLink{ends, x.From.File, x.Span})
 		}
 	}
-	return first
 }

@@ -8,36 +8,36 @@ import (
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
+	"atelier/internal/source"
 )
 
 // A placedLink is a link between domains by the manifest rows of both ends.
 type placedLink struct {
 	from, to     *corpus.ManifestRow
 	acknowledged bool
-	at           diag.Related
+	file         *source.File
+	span         source.Span
 }
 
 func (l placedLink) goesBack() bool { return !l.acknowledged && l.to.Place > l.from.Place }
 
-func placedLinks(p *check.Pass, crossings []corpus.Crossing) []placedLink {
+func keepPlacedLinks(p *check.Pass, crossings []corpus.Crossing) {
 	c := p.Corpus
-	var out []placedLink
 	for _, x := range crossings {
 		from, to := placeOf(x.From), placeOfTarget(c, x)
 		if x.From != c.Core && from != nil && to != nil {
 			acknowledged := c.Manifest.Acknowledges(x.From.Path, targetPath(x)) != nil
-			out = append(out, placedLink{from, to, acknowledged, diag.Related{File: p.File(x.From), Span: x.Span, Message: "this link leads to a newer document"}})
+			p.Keep(x.From, &placedLink{from, to, acknowledged, x.From.File, x.Span})
 		}
 	}
-	return out
 }
 
 // misplacedRow is the finding for the row of the manifest whose milestone makes the most links
 // go back, if all of them would be right with the milestone of a neighbor: that is one typo,
 // and not a fault of each link. It is nil if there is no such row.
-func misplacedRow(c *corpus.Corpus, all []placedLink) *diag.Diagnostic {
-	links := map[*corpus.ManifestRow][]placedLink{} // by the rows of both ends
-	back := map[*corpus.ManifestRow][]placedLink{}
+func misplacedRow(c *corpus.Corpus, all []*placedLink) *diag.Diagnostic {
+	links := map[*corpus.ManifestRow][]*placedLink{} // by the rows of both ends
+	back := map[*corpus.ManifestRow][]*placedLink{}
 	for _, l := range all {
 		for _, row := range []*corpus.ManifestRow{l.from, l.to} {
 			links[row] = append(links[row], l)
@@ -73,7 +73,7 @@ func misplacedRow(c *corpus.Corpus, all []placedLink) *diag.Diagnostic {
 
 // fitsBeside reports whether no link to or from the document of a row would go back if the row
 // were directly after another one, or before it.
-func fitsBeside(row, beside *corpus.ManifestRow, after bool, links []placedLink) bool {
+func fitsBeside(row, beside *corpus.ManifestRow, after bool, links []*placedLink) bool {
 	place := 2*beside.Place - 1 // places are doubled, to have some between them
 	if after {
 		place = 2*beside.Place + 1
@@ -84,10 +84,10 @@ func fitsBeside(row, beside *corpus.ManifestRow, after bool, links []placedLink)
 		}
 		return 2 * end.Place
 	}
-	return !slices.ContainsFunc(links, func(l placedLink) bool { return !l.acknowledged && of(l.to) > of(l.from) })
+	return !slices.ContainsFunc(links, func(l *placedLink) bool { return !l.acknowledged && of(l.to) > of(l.from) })
 }
 
-func misplaced(c *corpus.Corpus, row, beside *corpus.ManifestRow, back []placedLink) *diag.Diagnostic {
+func misplaced(c *corpus.Corpus, row, beside *corpus.ManifestRow, back []*placedLink) *diag.Diagnostic {
 	file := c.Manifest.Document.File
 	found := &diag.Diagnostic{
 		File: file, Span: manifestCell(row.Row, row.SinceCell), Target: fmt.Sprintf("%s, %d links", row.Path, len(back)),
@@ -97,7 +97,7 @@ func misplaced(c *corpus.Corpus, row, beside *corpus.ManifestRow, back []placedL
 		Tier:    diag.Links,
 	}
 	for _, l := range back[:min(len(back), mostPlaces)] {
-		found.Related = append(found.Related, l.at)
+		found.Related = append(found.Related, diag.Related{File: l.file, Span: l.span, Message: "this link leads to a newer document"})
 	}
 	return found
 }

@@ -1,10 +1,8 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
 	"path"
-	"slices"
 	"strings"
 
 	"atelier/internal/check"
@@ -26,7 +24,7 @@ var linkPageAddress = &check.Rule{
 			}
 			if found == nil {
 				found = &pageLinks{from: ref.From.Path, to: ref.Target.Path, span: pathSpan(ref), written: strings.Clone(writtenPath(ref)), file: fileOf(ref)}
-				p.Keep(found)
+				p.Keep(ref.From, found)
 			}
 			documents[ref.From] = true
 			found.links++
@@ -43,7 +41,7 @@ var linkPageAddress = &check.Rule{
 			links += part.links
 			documents += part.documents
 		}
-		first := slices.MinFunc(found, func(a, b *pageLinks) int { return cmp.Compare(a.from, b.from) })
+		first := found[0]
 		message := fmt.Sprintf("“%s” is the address of “%s” on the site, so it doesn't work in the repository", first.written, first.to)
 		if links > 1 {
 			message += fmt.Sprintf("; this applies to %d links in %s", links, documentCount(documents))

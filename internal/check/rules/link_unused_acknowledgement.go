@@ -19,14 +19,13 @@ var linkUnusedAcknowledgement = &check.Rule{
 				continue
 			}
 			if link := linkTo(a.from, a.to.Path); link != nil {
-				p.Keep(acknowledgedEnd{a.Acknowledgement, diag.Related{File: p.File(a.from), Span: link.Span, Message: "the acknowledged link"}, false})
+				p.Keep(a.from, acknowledgedEnd{a.Acknowledgement, diag.Related{File: a.from.File, Span: link.Span, Message: "the acknowledged link"}, false})
 			}
 		}
 		for _, a := range acknowledgements(p.Corpus) {
 			if d := a.to.Domain; d != nil && p.Corpus.Has(a.to) && !related(d, a.From) {
 				list := relationshipList(d.First)
-				list.File = p.File(d.First)
-				p.Keep(acknowledgedEnd{a.Acknowledgement, list, true})
+				p.Keep(a.from, acknowledgedEnd{a.Acknowledgement, list, true})
 			}
 		}
 	},

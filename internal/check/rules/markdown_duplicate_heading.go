@@ -27,6 +27,15 @@ var markdownDuplicateHeading = &check.Rule{
 				if !p.Corpus.HoldsDomains() {
 					found.Severity = diag.Info // such anchors are common where a program lists the headings
 				}
+				p.Keep(ref.From, found)
+			}
+		}
+	},
+	Run: func(p *check.Pass) {
+		reported := map[diag.Related]bool{} // several parts can link to the same heading
+		for _, found := range check.Kept[*diag.Diagnostic](p) {
+			if at := (diag.Related{File: found.File, Span: found.Span}); !reported[at] {
+				reported[at] = true
 				p.Report(found)
 			}
 		}
@@ -53,7 +62,13 @@ func headingCitations(c *corpus.Corpus) map[*corpus.Document][]*corpus.Reference
 // headingKey is what makes two headings equal, "" for one that is like no other.
 type headingKey func(*parse.Section) string
 
-func slugOf(s *parse.Section) string { return parse.Slug(s.Text) }
+// slugOf returns the anchor of a heading without the number that makes it unique.
+func slugOf(s *parse.Section) string {
+	if last := s.Anchor[len(s.Anchor)-1]; s.Anchor == "section" || '0' <= last && last <= '9' {
+		return parse.Slug(s.Text)
+	}
+	return s.Anchor
+}
 
 // numberOf is the number and level of a heading such as "## 4. Title".
 func numberOf(s *parse.Section) string {
@@ -70,7 +85,7 @@ func equalHeadings(d *corpus.Document, key headingKey) [][]*parse.Section {
 	var order []string
 	for _, s := range d.Sections {
 		k := key(s)
-		if k == "" || s.Block != nil && s.Block.Generated {
+		if k == "" || s.Block.Generated {
 			continue
 		}
 		if groups[k] == nil {

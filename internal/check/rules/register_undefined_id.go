@@ -19,7 +19,7 @@ var registerUndefinedID = &check.Rule{
 			// A range that is wrong by itself is register/range's, and a link
 			// that leads nowhere tells the same fault.
 			if ref.Status == corpus.Dangling && wrongRange(ref.Mention) == "" && !inBrokenLink(ref) {
-				p.Keep(keptReference(p, ref))
+				p.Keep(ref.From, keptReference(ref))
 			}
 		})
 	},
@@ -38,11 +38,10 @@ var registerUndefinedID = &check.Rule{
 }
 
 // keptReference is a reference without the text of its document.
-func keptReference(p *check.Pass, ref *corpus.Reference) *corpus.Reference {
-	from, _ := p.Corpus.Outline(ref.From.Path)
+func keptReference(ref *corpus.Reference) *corpus.Reference {
 	m := ref.Mention
 	kept := &corpus.Reference{
-		From: from, Span: ref.Span, Text: strings.Clone(ref.Text), Suggestion: ref.Suggestion,
+		From: ref.From, Span: ref.Span, Text: strings.Clone(ref.Text), Suggestion: ref.Suggestion,
 		Mention: &parse.Mention{Text: strings.Clone(m.Text), Prefix: strings.Clone(m.Prefix), Number: m.Number, RangeEnd: m.RangeEnd, Excess: m.Excess},
 	}
 	for _, id := range ref.MissingIDs {

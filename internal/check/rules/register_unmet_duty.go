@@ -95,7 +95,7 @@ func keepDuties(p *check.Pass) {
 				}
 				for _, e := range ref.Entries {
 					if e.Requires != "" {
-						p.Keep(dutySection{e, s.Title, diag.Related{File: p.File(d), Span: s.Annotation}, dutiesMet(d, s)})
+						p.Keep(d, dutySection{e, strings.Clone(s.Title), diag.Related{File: d.File, Span: s.Annotation}, dutiesMet(d, s)})
 					}
 				}
 			}
@@ -103,7 +103,7 @@ func keepDuties(p *check.Pass) {
 		for _, ref := range d.References {
 			for _, e := range ref.Entries {
 				if e.Requires != "" && d.Domain != nil && !ref.Generated && ref.Role != corpus.Defines {
-					p.Keep(dutySection{entry: e, at: diag.Related{File: p.File(d), Span: ref.Span, Message: "cited here"}})
+					p.Keep(d, dutySection{entry: e, at: diag.Related{File: d.File, Span: ref.Span, Message: "cited here"}})
 				}
 			}
 		}

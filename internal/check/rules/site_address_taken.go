@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -18,13 +17,11 @@ var siteAddressTaken = &check.Rule{
 	Severity: diag.Warning,
 	Summary:  "the site has something else at the address of a document, a file or an alias",
 	Part: func(p *check.Pass) {
-		first := map[string]linkedFile{} // the first link to each file
 		for _, ref := range p.Corpus.References {
-			if _, known := first[ref.Path]; !known && ref.Asset && ref.Link != nil && ref.Status == corpus.Resolved {
-				first[ref.Path] = linkedFile{p.File(ref.From), pathSpan(ref)}
+			if ref.Asset && ref.Link != nil && ref.Status == corpus.Resolved {
+				p.Keep(ref.From, linkedFile{ref.Path, ref.From.File, pathSpan(ref)})
 			}
 		}
-		p.Keep(first)
 	},
 	Run: func(p *check.Pass) {
 		documents := map[string]int{} // by path, in lower case
@@ -32,8 +29,8 @@ var siteAddressTaken = &check.Rule{
 			documents[strings.ToLower(d.Path)]++
 		}
 		links := map[string]linkedFile{}
-		for _, part := range slices.Backward(check.Kept[map[string]linkedFile](p)) {
-			maps.Copy(links, part)
+		for _, l := range slices.Backward(check.Kept[linkedFile](p)) {
+			links[l.path] = l // the first one stays
 		}
 		for _, clash := range p.Corpus.Addresses().Clashes() {
 			switch {
@@ -52,6 +49,7 @@ var siteAddressTaken = &check.Rule{
 
 // A linkedFile is the first link to a file.
 type linkedFile struct {
+	path string
 	from *source.File
 	span source.Span
 }

@@ -319,7 +319,7 @@ func (t *tableChecks) missingRows(d *corpus.Document, s *corpus.Schema, tables [
 		for _, row := range table.Rows {
 			rows++
 			for _, p := range covered(table, row) {
-				found[t.corpus.Own(p)] = true
+				found[p] = true
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // The two title-mismatch rules compare the titles that citations give with the
@@ -35,7 +36,7 @@ func readPrincipleTitles(c *corpus.Corpus) principleTitles {
 	for _, d := range c.Domains {
 		for _, p := range d.Principles {
 			if out[p.Title] == nil && strings.Contains(p.Title, " ") {
-				out[p.Title] = p
+				out[strings.Clone(p.Title)] = p
 			}
 		}
 	}
@@ -48,6 +49,17 @@ type titleBook struct {
 	*titles
 	principles principleTitles
 	byTitle    map[string][]*parse.Definition // by titleKey
+}
+
+// withTitle returns the definitions that have a title.
+func (b *titleBook) withTitle(title string) []*parse.Definition {
+	if b.byTitle == nil {
+		b.byTitle = map[string][]*parse.Definition{}
+		for _, def := range b.defs {
+			b.byTitle[titleKey(def.Title)] = append(b.byTitle[titleKey(def.Title)], def)
+		}
+	}
+	return b.byTitle[titleKey(title)]
 }
 
 // titled is a principle or core with its title as messages quote it, and all that have
@@ -67,31 +79,29 @@ type wrongTitle struct {
 	other *parse.Definition
 }
 
-// titleVotes are the numbers of right and wrong citations of a principle, by its id and file.
-type titleVotes map[string]*titleVote
-
+// A titleVote counts the right and wrong citations of a principle in a part of the corpus.
 type titleVote struct {
+	of           numbered
 	right, wrong int
 	typos        []*diag.Fix // of wrong citations with a typo
+}
+
+// numbered is a principle or core principle.
+type numbered struct {
+	file   *source.File
+	number int
 }
 
 // judgeTypos makes the fix of a typo safe if most citations have the title of the heading.
 // Otherwise, the typo may be in the heading.
 func judgeTypos(p *check.Pass) {
-	all := titleVotes{}
-	for _, part := range check.Kept[titleVotes](p) {
-		for name, vote := range part {
-			if all[name] == nil {
-				all[name] = &titleVote{}
-			}
-			all[name].right += vote.right
-			all[name].wrong += vote.wrong
-			all[name].typos = append(all[name].typos, vote.typos...)
-		}
+	votes, lead := check.Kept[*titleVote](p), map[numbered]int{}
+	for _, vote := range votes {
+		lead[vote.of] += vote.right - vote.wrong
 	}
-	for _, vote := range all {
+	for _, vote := range votes {
 		for _, fix := range vote.typos {
-			fix.Safe = vote.wrong <= vote.right
+			fix.Safe = lead[vote.of] >= 0
 		}
 	}
 }
@@ -99,19 +109,14 @@ func judgeTypos(p *check.Pass) {
 // reportTitles reports each citation with a wrong title. Those of one principle are joined
 // to one finding.
 func reportTitles(p *check.Pass, book *rulebook, citations func(i int) []*corpus.Reference) {
-	b := &titleBook{rulebook: book, titles: check.Shared(p, readTitles), principles: check.SharedByAll(p, readPrincipleTitles), byTitle: map[string][]*parse.Definition{}}
-	for _, def := range book.defs {
-		b.byTitle[titleKey(def.Title)] = append(b.byTitle[titleKey(def.Title)], def)
-	}
-	votes := titleVotes{}
-	defer p.Keep(votes)
+	b := &titleBook{rulebook: book, titles: check.Shared(p, readTitles), principles: check.SharedByAll(p, readPrincipleTitles)}
 	for i, def := range book.defs {
 		wrong, right := b.wrong(def, citations(i))
 		if len(wrong)+right == 0 {
 			continue
 		}
-		vote := &titleVote{right: right, wrong: len(wrong)}
-		votes[b.id(def.Number)+" of "+b.file.Path] = vote
+		vote := &titleVote{of: numbered{b.file, def.Number}, right: right, wrong: len(wrong)}
+		p.Keep(p.Corpus.Document(b.file.Path), vote)
 		for _, w := range wrong {
 			d, first := b.report(w), def.Number
 			if d.Fix != nil && d.Fix.Safe {
@@ -130,16 +135,18 @@ func reportTitles(p *check.Pass, book *rulebook, citations func(i int) []*corpus
 // words after the number are a remark unless they are a title: one that comes near,
 // that of another principle, or one that a wrong citation elsewhere gives as well.
 func (b *titleBook) wrong(def *parse.Definition, refs []*corpus.Reference) (out []*wrongTitle, right int) {
-	title := strings.Join(strings.Fields(def.Title), " ")
-	of := &titled{def, inQuotes(title), b.byTitle[titleKey(title)]}
+	var of *titled
 	stale := map[string]bool{}
 	read := func(ref *corpus.Reference, claim *corpus.Claim) {
-		if claim.IsTitle(ref.Mention, title) {
+		if claim.IsTitle(ref.Mention, def.Title) {
 			right++
 			return
 		}
+		if of == nil {
+			of = &titled{def, inQuotes(def.Title), b.withTitle(def.Title)}
+		}
 		w := &wrongTitle{Claim: claim, ref: ref, of: of}
-		if same := b.byTitle[titleKey(claim.Text)]; len(same) > 0 {
+		if same := b.withTitle(claim.Text); len(same) > 0 {
 			w.other = same[0]
 		}
 		out = append(out, w)

@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -94,18 +93,18 @@ func ReadJSON(t testing.TB, name string, into any) {
 
 // Index is the index of the table's units.
 func (table *Table) Index() *search.Index {
-	var pages []search.Page
-	var units []search.Unit
+	pages := map[int][]*search.Unit{}
 	for i, u := range table.Units {
-		if u.Page == len(pages) {
-			pages = append(pages, search.Page{URL: fmt.Sprintf("folder/page%d.html", u.Page), Title: u.Label})
-		}
-		units = append(units, search.Unit{
-			Kind: u.Kind, Page: u.Page, Address: fmt.Sprintf("#unit-%d", i), Label: u.Label,
+		pages[u.Page] = append(pages[u.Page], &search.Unit{
+			Kind: u.Kind, Address: fmt.Sprintf("#unit-%d", i), Label: u.Label,
 			IDs: u.IDs, Title: u.Title, Headings: u.Headings, Body: u.Body,
 		})
 	}
-	return search.New(pages, slices.Values(units), nil)
+	index := search.New(nil)
+	for page := range len(pages) {
+		index.Add(search.Page{URL: fmt.Sprintf("folder/page%d.html", page), Title: pages[page][0].Label}, pages[page])
+	}
+	return index
 }
 
 // Check compares results with what is wanted.

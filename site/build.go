@@ -1,0 +1,117 @@
+package site
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"sync"
+	"sync/atomic"
+
+	"atelier/internal/corpus"
+	"atelier/internal/source"
+	"atelier/site/search"
+)
+
+// A job writes files of the site.
+type job func() error
+
+// A run is one build of all files.
+type run struct {
+	*Site
+	ctx  context.Context
+	sink Sink
+	done atomic.Int64 // pages
+}
+
+// Each gives every file of the site to a sink as soon as it is rendered, so that none of
+// them stays in memory.
+func (s *Site) Each(ctx context.Context, sink Sink) error {
+	r, c := &run{Site: s, ctx: ctx, sink: sink}, s.builder.corpus
+	pages := map[*corpus.Domain][]page{}
+	for _, p := range s.pages {
+		if p.url != corpus.ModelFile {
+			pages[p.domain] = append(pages[p.domain], p)
+		}
+	}
+	model := r.file(corpus.ModelFile, func(w io.Writer) error { return s.builder.model(ctx, w) })
+	if c.Closed() {
+		s.builder.checkIDs() // made from open documents, the items would keep them in memory
+	}
+	index := s.builder.newSearch()
+	for _, domains := range c.Parts() {
+		if err := c.Open(ctx, domains, func() error { return r.domains(domains, pages, index) }); err != nil {
+			return err
+		}
+	}
+	jobs, err := r.otherFiles(index, pages[nil])
+	if err != nil {
+		return err
+	}
+	if !c.Closed() {
+		return r.all(append([]job{model}, jobs...))
+	}
+	if err := r.all(jobs); err != nil {
+		return err
+	}
+	return cmp.Or(model(), c.Unchanged()) // alone, because it opens documents
+}
+
+// domains writes the pages of open domains, and adds their documents to the search.
+func (r *run) domains(domains []*corpus.Domain, pages map[*corpus.Domain][]page, index *search.Index) error {
+	jobs := []job{func() error {
+		r.builder.addDomains(index, domains)
+		return nil
+	}}
+	for _, d := range domains {
+		b := &builder{r.builder.plan, r.builder.findings, new(sync.Map)}
+		for _, p := range pages[d] {
+			jobs = append(jobs, r.page(b, p))
+		}
+	}
+	return r.all(jobs)
+}
+
+// otherFiles returns the jobs for the files that need no open domain, the longest job first.
+func (r *run) otherFiles(index *search.Index, pages []page) ([]job, error) {
+	jobs := []job{func() error { return r.builder.searchFiles(index, r.sink) }}
+	for _, p := range pages {
+		jobs = append(jobs, r.page(r.builder, p))
+	}
+	for url := range r.assets {
+		jobs = append(jobs, r.file(url, func(w io.Writer) error { return r.copy(url, w) }))
+	}
+	own, err := r.builder.ownAssets()
+	for _, f := range own {
+		jobs = append(jobs, r.file(f.Path, contentWriter(f.Content)))
+	}
+	return jobs, err
+}
+
+func (r *run) file(url string, write func(io.Writer) error) job {
+	return func() error { return r.sink(url, write) }
+}
+
+func (r *run) page(b *builder, p page) job {
+	return r.file(p.url, func(w io.Writer) error {
+		if progress := b.options.Progress; progress != nil {
+			defer func() { progress(int(r.done.Add(1)), len(r.pages)-1) }() // without the model
+		}
+		return b.writePage(p, w)
+	})
+}
+
+// all runs jobs in parallel, until the first error.
+func (r *run) all(jobs []job) error {
+	ctx, cancel := context.WithCancelCause(r.ctx)
+	defer cancel(nil)
+	source.InParallel(jobs, func(i int, do job) {
+		jobs[i] = nil // frees what only this job needs
+		if ctx.Err() != nil {
+			return
+		}
+		if err := do(); err != nil {
+			cancel(err)
+		}
+	})
+	return context.Cause(ctx)
+}
