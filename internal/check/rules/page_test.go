@@ -63,8 +63,8 @@ func rulesPage(all []*check.Rule) string {
 	}
 	return fmt.Sprintf(`# Rules
 
-%[1]satelier check%[1]s has %[2]d rules in %[3]d groups. Each rule has a page with an example. To read it in a terminal, run for
-example %[1]satelier explain link/dangling%[1]s.
+%[1]satelier check%[1]s has %[2]d rules in %[3]d groups. Each rule has a page with an example. To read it in a terminal, run a
+command such as %[1]satelier explain link/dangling%[1]s.
 
 You can [change the severity](settings.md#severity) of a rule or group, and [ignore a single finding](check.md#ignore-a-finding).
 
