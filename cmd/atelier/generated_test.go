@@ -40,7 +40,7 @@ func TestGeneratedPages(t *testing.T) {
 	}
 }
 
-// commandsPage has the help of every command, without the flags that all of them share.
+// commandsPage has the help for every command, without the flags that all of them share.
 func commandsPage() string {
 	var contents, help strings.Builder
 	for _, c := range allCommands(newRoot(&environment{})) {
@@ -56,7 +56,7 @@ func commandsPage() string {
 		_, after, _ = strings.Cut(after, "\n\n")
 		fmt.Fprintf(&help, "\n## %s\n\n```text\n%s\n```\n", name, strings.TrimSpace(before+"\n"+after))
 	}
-	return "# Commands\n\nThis page contains the help of every command. The flags of `atelier` itself work with all commands.\n\n" +
+	return "# Commands\n\nThis page contains the help for every command. The flags of `atelier` itself work with all commands.\n\n" +
 		"| Command | Purpose |\n| --- | --- |\n" + contents.String() + help.String()
 }
 
@@ -76,10 +76,10 @@ atelier works without settings. To change one, create the file ` + "`atelier.yam
 If a key, rule, domain, or file doesn't exist, atelier reports its line and the closest match. You can write a single value
 instead of a list. YAML anchors aren't allowed.
 
-A file can have 1,000 globs. Each alternative in braces counts, so ` + "`{a,b}/*.md`" + ` counts twice. One glob can have 100
-alternatives and 30 folders.
+The file can contain up to 1,000 globs. Each alternative in braces counts, so ` + "`{a,b}/*.md`" + ` counts twice. One glob can have
+up to 100 alternatives and 30 folder levels.
 
-To complete and check the keys in your editor, copy [the schema](schema/config.schema.json), and name its path in the first
+For completion and validation in your editor, copy [the schema](schema/config.schema.json) and add its path to the first
 line of ` + "`atelier.yaml`" + `:
 
     # yaml-language-server: $schema=config.schema.json
