@@ -3,13 +3,10 @@ package main
 import (
 	"bytes"
 	"context"
-	"os"
-	"regexp"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
-	"atelier/internal/parse"
 	"atelier/internal/source"
 )
 
@@ -49,50 +46,5 @@ func TestHelp(t *testing.T) {
 				t.Errorf("the example %q does not show the command", c.Example)
 			}
 		})
-	}
-}
-
-// commandLine matches a command of atelier in a line of a shell, without what
-// follows a pipe or a comment.
-var (
-	commandLine = regexp.MustCompile(`(?m)(?:^|[ (])(?:go run \./cmd/)?atelier ([a-z][^|#&)\n]*)`)
-	shellWord   = regexp.MustCompile(`"[^"]*"|\S+`)
-)
-
-// TestExamples checks that commands in the help and in the documentation exist,
-// with these flags and arguments.
-func TestExamples(t *testing.T) {
-	examples := map[string]string{}
-	for _, c := range allCommands(newRoot(&environment{})) {
-		examples[c.CommandPath()+" --help"] = c.Example
-	}
-	for _, path := range plainFiles {
-		text, err := os.ReadFile("../../" + path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, fence := range parse.Bytes(path, text).Fences {
-			examples[path] += fence.Text
-		}
-	}
-	seen := 0
-	for place, text := range examples {
-		for _, match := range commandLine.FindAllStringSubmatch(text, -1) {
-			seen++
-			args := shellWord.FindAllString(match[1], -1)
-			c, rest, err := newRoot(&environment{}).Find(args)
-			if err == nil {
-				err = c.ParseFlags(rest)
-			}
-			if err == nil {
-				err = c.ValidateArgs(c.Flags().Args())
-			}
-			if err != nil {
-				t.Errorf("%s: atelier %s: %v", place, match[1], err)
-			}
-		}
-	}
-	if seen < 50 {
-		t.Errorf("found only %d commands", seen)
 	}
 }

@@ -84,7 +84,6 @@ func run(ctx context.Context, env *environment) int {
 	command := newRoot(env)
 	command.SetArgs(env.args)
 	command.SetIn(env.stdin)
-	command.SetOut(env.stdout)
 	command.SetErr(env.stderr)
 	err := command.ExecuteContext(ctx)
 	var status *exitStatus

@@ -70,6 +70,7 @@ To start, run "atelier check" in a folder with Markdown files.`,
 	root.AddCommand(
 		newCheck(a), newBuild(a), newMatrix(a), newReview(a), newModel(a), newRules(a), newExplain(a), newConfig(a), newBaseline(a), newServe(a), newPhase(a), newDiff(a), newImpact(a), newAdopt(a), newInit(a), newNew(a), newMCP(a), newAgents(a), newVersion(a),
 	)
+	root.SetOut(env.stdout) // the completion commands keep the writer that is set now
 	root.SetHelpCommand(newHelp())
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()

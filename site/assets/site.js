@@ -291,7 +291,7 @@
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", again);
   }
 
-  // What a rule says, on hover and on focus; Escape closes it.
+  // Shows a rule's summary on hover and on focus; Escape closes it.
   function cards() {
     let card, wait;
     const close = () => { clearTimeout(wait); card?.remove(); card = null; };

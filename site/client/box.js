@@ -1,4 +1,4 @@
-// What the reader sees of the search: results below the box of the search page, and
+// The search interface: results below the box of the search page, and
 // below that of the dialog on other pages.
 (() => {
   "use strict";

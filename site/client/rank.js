@@ -305,7 +305,7 @@
   }
 
   // correctAll replaces words that nothing contains by what they may have meant,
-  // and says so: in a long word one wrong letter is a typo, while a short word may
+  // and says so. In a long word one wrong letter is a typo, while a short word may
   // be a word of its own that the corpus lacks. If nothing else was found, a guess
   // is better than nothing.
   async function correctAll(out, found) {
@@ -330,10 +330,10 @@
     "get gets got getting use used uses using make makes made after before during than then into onto out off up down one also just still").split(" "));
 
   // rank adds the units that were found to out, in order: ids, whole titles, then
-  // the others by the sum of what their words are worth, times a part for what
-  // they lack of the query. A word elsewhere on the page counts in part. Rows of
+  // the others by score. The score is the sum of the word weights, reduced for
+  // missing query words. A word elsewhere on the page counts in part. Rows of
   // tables are short and name a matter without explaining it, and so do registers
-  // and the roadmap, which belong to no domain: they count about half.
+  // and the roadmap. They count about half.
   function rank(out, found, ids) {
     var words = out.words, pages = new Map(), units = new Set(ids), all = 0;
     var parts = unique(words.filter((word) => !isCode(word)).flatMap(partsOf)).length;
@@ -414,7 +414,7 @@
     return Math.min(row[b.length], most + 1);
   }
 
-  // What results show.
+  // The content of the results.
 
   async function describe(results) {
     await Promise.all(results.map(async (r) => {

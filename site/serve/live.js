@@ -1,4 +1,4 @@
-// Loads the page anew when the corpus has changed, and keeps its place.
+// Reloads the page when the corpus has changed, and keeps its place.
 (function () {
   "use strict";
   var seen = document.currentScript.getAttribute("data-seen");
@@ -13,7 +13,7 @@
 
   // A reload would end a navigation that has begun, and with it the click that
   // began it; the page that it leads to is fresh anyway. Where none comes, as for
-  // a download, this one is loaded anew after a while. Nor may a reload come
+  // a download, this one is reloaded after a while. Nor may a reload come
   // between the two halves of a click.
   var patience = 10000;
   var left = -patience;
