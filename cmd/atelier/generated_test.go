@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -18,12 +19,13 @@ import (
 
 var update = flag.Bool("update", false, "write the generated pages")
 
-// TestGeneratedPages checks that the pages about commands and settings are up to
-// date. With -update, it writes them.
+// TestGeneratedPages checks that the pages about commands, settings, and JSON are up
+// to date. With -update, it writes them.
 func TestGeneratedPages(t *testing.T) {
 	for path, want := range map[string]string{
 		"../../docs/commands.md": commandsPage(),
 		"../../docs/settings.md": settingsPage(t),
+		"../../docs/json.md":     jsonPage(t),
 	} {
 		if *update {
 			if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
@@ -124,4 +126,94 @@ func settingsPage(t *testing.T) string {
 		fmt.Fprintf(&b, "\n```yaml\n%s```\n", example)
 	}
 	return b.String()
+}
+
+// A field is the part of a JSON schema that describes one value.
+type field struct {
+	Title, Description string
+	Type, Const        any
+	Enum, Required     []string
+	Properties         map[string]field
+	Items              *field
+	AllOf, OneOf       []field
+	Ref                string           `json:"$ref"`
+	Defs               map[string]field `json:"$defs"`
+}
+
+const jsonIntroduction = `# JSON output
+
+This page lists the fields that each command prints as JSON. The ` + "`schema`" + ` field contains the version of the format.
+Paths are relative to the corpus root, and lines and columns start at 1. Columns count Unicode code points.
+
+Schemas are also available for [settings](schema/config.schema.json) and [sign-offs](schema/signoffs.schema.json).
+`
+
+// jsonPage lists the fields of each output schema. Other tests validate real output against these schemas.
+func jsonPage(t *testing.T) string {
+	var b strings.Builder
+	b.WriteString(jsonIntroduction)
+	for _, name := range []string{"findings", "checklist", "diff", "impact", "rules", "phases", "model"} {
+		path := "schema/" + name + ".schema.json"
+		text, err := os.ReadFile("../../docs/" + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var schema field
+		if err := json.Unmarshal(text, &schema); err != nil {
+			t.Fatal(err)
+		}
+		fmt.Fprintf(&b, "\n## %s\n\n%s See [the schema](%s).\n\n", schema.Title, schema.Description, path)
+		schema.list(&b, schema, "")
+	}
+	return b.String()
+}
+
+// list writes the fields inside f as a nested list.
+func (schema field) list(b *strings.Builder, f field, indent string) {
+	f = schema.resolve(f)
+	if f.Items != nil {
+		schema.list(b, *f.Items, indent)
+	}
+	for _, part := range slices.Concat(f.AllOf, f.OneOf) {
+		schema.list(b, part, indent)
+	}
+	for _, name := range slices.Sorted(maps.Keys(f.Properties)) {
+		inner := schema.resolve(f.Properties[name])
+		kind := schema.typeOf(inner)
+		if !slices.Contains(f.Required, name) {
+			kind += "; optional"
+		}
+		fmt.Fprintln(b, strings.TrimSuffix(fmt.Sprintf("%s- `%s` (%s): %s", indent, name, kind, inner.Description), ": "))
+		schema.list(b, inner, indent+"  ")
+	}
+}
+
+func (schema field) resolve(f field) field {
+	if name, ok := strings.CutPrefix(f.Ref, "#/$defs/"); ok {
+		target := schema.Defs[name]
+		target.Description = cmp.Or(f.Description, target.Description)
+		return target
+	}
+	return f
+}
+
+func (schema field) typeOf(f field) string {
+	switch f = schema.resolve(f); {
+	case f.Const != nil:
+		return fmt.Sprint("always ", f.Const)
+	case f.Enum != nil:
+		return "one of `" + strings.Join(f.Enum, "`, `") + "`"
+	case f.Items != nil:
+		return "array of " + schema.typeOf(*f.Items) + "s"
+	case f.Properties != nil:
+		return "object"
+	}
+	types := strings.Fields(strings.Trim(fmt.Sprint(f.Type), "[]"))
+	if f.OneOf != nil {
+		types = nil
+		for _, part := range f.OneOf {
+			types = append(types, schema.typeOf(part))
+		}
+	}
+	return strings.Join(types, " or ")
 }

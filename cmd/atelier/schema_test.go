@@ -27,7 +27,7 @@ func output(t *testing.T, args ...string) []byte {
 }
 
 // corpora are the roots whose output is validated: this repository, a small
-// broken corpus, and the seed documents, "" where they are missing.
+// broken corpus, one with its own ids, and the seed documents, "" where they are missing.
 func corpora(t *testing.T) map[string]string {
 	broken := t.TempDir()
 	if err := os.MkdirAll(filepath.Join(broken, "domains", "a"), 0o755); err != nil {
@@ -37,7 +37,10 @@ func corpora(t *testing.T) map[string]string {
 	if err := os.WriteFile(filepath.Join(broken, "domains", "a", "first-principles.md"), []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	return map[string]string{"this repository": "../..", "a broken corpus": broken, "the seed corpus": corpustest.SeedFolder()}
+	own := docReader{t: t, dir: t.TempDir()}
+	own.write("atelier.yaml", "principles: rules/*.md\nids: SEC-001\n")
+	own.write("rules/a.md", "# A\n\n## SEC-001: Encrypt\n\nYou must encrypt.\n\n| Violation | Principle |\n|---|---|\n| Plain text | SEC-001 |\n")
+	return map[string]string{"own ids": own.dir, "this repository": "../..", "a broken corpus": broken, "the seed corpus": corpustest.SeedFolder()}
 }
 
 func TestSchemas(t *testing.T) {
@@ -52,23 +55,33 @@ func TestSchemas(t *testing.T) {
 		{"checklist.schema.json", []string{"review", "export", "--format", "json", "--audience", "peer"}},
 		{"checklist.schema.json", []string{"review", "export", "--format", "json", "--audience", "agent"}},
 	} {
-		schema, err := jsonschema.NewCompiler().Compile("../../docs/schema/" + c.schema)
-		if err != nil {
-			t.Fatal(err)
-		}
 		for name, root := range corpora(t) {
 			t.Run(strings.Join(c.args, " ")+" of "+name, func(t *testing.T) {
 				if root == "" {
 					root = corpustest.Seed(t) // skips by name
 				}
-				value, err := jsonschema.UnmarshalJSON(bytes.NewReader(output(t, append(c.args, "-C", root)...)))
-				if err != nil {
-					t.Fatal(err)
-				}
-				if err := schema.Validate(value); err != nil {
-					t.Error(err)
-				}
+				validate(t, c.schema, append(c.args, "-C", root)...)
 			})
 		}
+	}
+	examples := exampleRepository(t)
+	validate(t, "rules.schema.json", "rules", "--format", "json")
+	validate(t, "phases.schema.json", "phase", "status", "--format", "json", "-C", examples)
+	validate(t, "impact.schema.json", "impact", "C3", "--format", "json", "-C", "../..")
+}
+
+// validate checks the output of a command against a schema.
+func validate(t *testing.T, name string, args ...string) {
+	t.Helper()
+	schema, err := jsonschema.NewCompiler().Compile("../../docs/schema/" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	value, err := jsonschema.UnmarshalJSON(bytes.NewReader(output(t, args...)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := schema.Validate(value); err != nil {
+		t.Error(err)
 	}
 }
