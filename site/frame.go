@@ -177,12 +177,21 @@ func (s *builder) bar(url, section string) []row {
 	var out []row
 	for _, r := range []struct{ text, target string }{
 		{inDomains, s.index.Domains}, {inAntiPatterns, s.index.AntiPatterns}, {inReview, s.index.Checklists}, {inMatrix, s.matrixURL()}, {inChanges, s.changesURL()},
+		{"Docs", s.docsURL()},
 	} {
 		if r.target != "" {
 			out = append(out, row{Text: r.text, URL: relative(url, r.target, ""), Current: r.text == section})
 		}
 	}
 	return out
+}
+
+// docsURL is the start page of the docs folder next to the principles, or "".
+func (s *builder) docsURL() string {
+	if d := s.corpus.Document("docs/README.md"); d != nil && !s.plain() {
+		return s.documentURL(d)
+	}
+	return ""
 }
 
 // foot lists the pages that the bar has no room for.

@@ -110,7 +110,7 @@ func (r *renderer) mark(t *markTarget) *mark {
 	case corpus.Planned:
 		m.class, m.title = "planned", "planned: "+ref.Path
 	case corpus.Dangling:
-		if ref.Bare {
+		if ref.Bare || r.s.corpus.Config.Ignored("link/dangling", r.doc.Path) {
 			return nil
 		}
 		m.class, m.title = "dangling", "not found: "+ref.Text

@@ -58,8 +58,7 @@ func TestDocs(t *testing.T) {
 
 // TestDocsLinks checks the documentation with atelier itself.
 func TestDocsLinks(t *testing.T) {
-	// The page of the rule register/range shows wrong ranges.
-	out := output(t, "check", "-C", "../../docs", "--ignore", "register/range", "--fail-on", "warning", "--format", "concise")
+	out := output(t, "check", "-C", "../../docs", "--fail-on", "warning", "--format", "concise")
 	if len(out) > 0 {
 		t.Errorf("%s", out)
 	}
