@@ -115,7 +115,7 @@ func proposeConfig(c *corpus.Corpus) []byte {
 	text := fmt.Sprintf("# The files that define your rules, and one example of each kind of id\nprinciples: %q\nids: [%s]\n",
 		path.Join(folder, files), strings.Join(ids, ", "))
 	if folder != "." {
-		text += "# Check all other Markdown files too\npages: \"**/*.md\"\n"
+		text += "# Check all other Markdown files too. Their links must point to files, so\n# remove this setting if they link to pages that a site generator creates.\npages: \"**/*.md\"\n"
 	}
 	return []byte(text)
 }
