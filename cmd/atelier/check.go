@@ -50,7 +50,7 @@ only on some files or folders, add their paths.
 Findings go to stdout, and the summary goes to stderr.`,
 		Example: `  atelier check
   atelier check domains/messaging              # report findings in one folder
-  atelier check --fix                          # correct what is certain
+  atelier check --fix                          # apply safe fixes
   atelier check --since origin/main            # report only new findings
   atelier check --select link --fail-on warning
   atelier check --format github --output sarif=findings.sarif`,
@@ -70,12 +70,12 @@ Findings go to stdout, and the summary goes to stderr.`,
 	choiceVar(flags, &f.failOn, "fail-on", "error", "lowest `SEVERITY` that fails the check", "error", "warning", "info", "never")
 	flags.IntVar(&f.maxWarnings, "max-warnings", -1, "allow at most `N` warnings; -1 means no limit")
 	flags.BoolVar(&f.fix, "fix", false, "correct mistakes that have only one right answer")
-	flags.BoolVar(&f.diff, "diff", false, "print the corrections of --fix as a diff, and change nothing")
+	flags.BoolVar(&f.diff, "diff", false, "print the fixes as a diff instead of applying them")
 	flags.StringVar(&f.baseline, "baseline", "", "read accepted findings from `FILE` (default: "+check.BaselineFile+" in the corpus root)")
 	flags.BoolVar(&f.noBaseline, "no-baseline", false, "also report the findings that the baseline accepts")
 	c.MarkFlagsMutuallyExclusive("baseline", "no-baseline")
 	flags.StringVar(&f.since, "since", "", "report only findings that are new since the merge base with `REV`")
-	flags.BoolVar(&f.infos, "infos", false, "print infos too, not only their number")
+	flags.BoolVar(&f.infos, "infos", false, "list info-level findings instead of only counting them")
 	flags.BoolVar(&f.statistics, "statistics", false, "print the number of findings per rule instead of the findings")
 	return c
 }

@@ -88,7 +88,7 @@ func exitCodes(c *cobra.Command) string {
 // newHelp replaces cobra's help command, which succeeds even for an unknown name.
 func newHelp() *cobra.Command {
 	return &cobra.Command{
-		Use: "help [COMMAND]", Short: "Print the help of a command",
+		Use: "help [COMMAND]", Short: "Print the help for a command",
 		Annotations: map[string]string{noCorpus: ""},
 		Example:     "  atelier help review export",
 		RunE: func(cmd *cobra.Command, args []string) error {

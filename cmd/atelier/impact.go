@@ -25,7 +25,7 @@ func newImpact(a *app) *cobra.Command {
 affected review items and requirements. Use it before you change or remove a
 rule.
 
-With --since, shows this for everything that changed. For a deleted item, the
+With --since, shows the impact of every change. For a deleted item, the
 list shows what depended on it.`,
 		Example: `  atelier impact messaging P6
   atelier impact C3
@@ -48,7 +48,7 @@ list shows what depended on it.`,
 		}),
 	}
 	choiceVar(c.Flags(), &format, "format", "text", "output `FORMAT`", "text", "json")
-	c.Flags().StringVar(&since, "since", "", "show this for everything that changed since the merge base with `REV`")
+	c.Flags().StringVar(&since, "since", "", "show the impact of every change since the merge base with `REV`")
 	return c
 }
 

@@ -119,7 +119,7 @@ languages/elixir.`,
 			return a.createListed(ctx, o, file)
 		}),
 	}
-	c.Flags().StringVar(&title, "title", "", "`TITLE` of the domain (default: made from the name)")
+	c.Flags().StringVar(&title, "title", "", "`TITLE` of the domain (default: derived from the name)")
 	return c
 }
 
@@ -165,7 +165,7 @@ the file to the manifest.`,
 			return a.createListed(ctx, o, file)
 		}),
 	}
-	c.Flags().StringVar(&title, "title", "", "`TITLE` of the document (default: made from the topic)")
+	c.Flags().StringVar(&title, "title", "", "`TITLE` of the document (default: derived from the topic)")
 	c.Flags().StringSliceVar(&applies, "applies", nil, "`PRINCIPLES` that the document applies, such as P2,P1")
 	return c
 }

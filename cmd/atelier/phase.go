@@ -166,7 +166,7 @@ func newPhaseVerify(a *app) *cobra.Command {
 		Short: "Check the message of a commit that closes a phase",
 		Long: `Compares the ---ci--- block in a commit message with the roadmap, phase.json,
 the requirements, and the files. If something is wrong, the command prints a
-diff to the right block. A message without a block is fine, so you can use this
+diff that corrects it. A message without a block is fine, so you can use this
 command as a commit-msg hook:
 
   #!/bin/sh

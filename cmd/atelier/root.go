@@ -61,7 +61,7 @@ To start, run "atelier check" in a folder with Markdown files.`,
 	}
 	root.SetVersionTemplate("atelier {{.Version}}\n")
 	flags := root.PersistentFlags()
-	flags.StringVarP(&a.root, "root", "C", "", "use the corpus in `DIR` (default: found from the current folder upward, else the git repository)")
+	flags.StringVarP(&a.root, "root", "C", "", "use the corpus in `DIR` (default: the nearest corpus at or above the current folder, or the git root)")
 	flags.StringVar(&a.config, "config", "", "read the settings from `FILE` (default: atelier.yaml in the corpus root)")
 	choiceVar(flags, &a.color, "color", "auto", "`WHEN` to use color", "auto", "always", "never")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "hide summaries and progress")

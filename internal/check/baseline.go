@@ -42,13 +42,13 @@ type baselineJSON struct {
 
 // ReadBaseline reads a baseline file.
 func ReadBaseline(name string, content []byte) (*Baseline, error) {
-	const remedy = "atelier baseline write makes a new one"
+	const remedy = "to create a new one, run atelier baseline write"
 	var doc baselineJSON
 	file := source.NewFile(name, content)
 	for number := range file.Lines() {
 		line := file.Slice(file.LineSpan(number + 1))
 		if strings.HasPrefix(line, "<<<<<<< ") || strings.HasPrefix(line, ">>>>>>> ") {
-			return nil, fmt.Errorf("%s:%d: a merge has left a conflict here; take the lines of both sides and run atelier baseline prune", name, number+1)
+			return nil, fmt.Errorf("%s:%d: unresolved merge conflict; keep both sides, then run atelier baseline prune", name, number+1)
 		}
 	}
 	// Whoever takes the entries of both sides of a merge may miss a comma.
@@ -59,7 +59,7 @@ func ReadBaseline(name string, content []byte) (*Baseline, error) {
 	err := decoder.Decode(&doc)
 	if err == nil {
 		if _, end := decoder.Token(); end != io.EOF {
-			err = errors.New("there is something behind its end")
+			err = errors.New("unexpected text after the JSON")
 		}
 	}
 	if err != nil {
@@ -70,14 +70,14 @@ func ReadBaseline(name string, content []byte) (*Baseline, error) {
 		case errors.As(err, &syntax):
 			line = file.Line(int(syntax.Offset) - 1)
 		case errors.As(err, &kind):
-			err = fmt.Errorf("this %s is not what belongs here", kind.Value)
+			err = fmt.Errorf("unexpected %s", kind.Value)
 		case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 			line, err = file.Line(len(strings.TrimSpace(file.Text))), errors.New("it ends too early")
 		}
-		return nil, fmt.Errorf("%s:%d: this is no baseline: %w; %s", name, line, err, remedy)
+		return nil, fmt.Errorf("%s:%d: invalid baseline: %w; %s", name, line, err, remedy)
 	}
 	if doc.Schema != 1 {
-		return nil, fmt.Errorf("%s has the schema %d, and this version of atelier reads 1; %s", name, doc.Schema, remedy)
+		return nil, fmt.Errorf("%s has schema %d, but this version of atelier reads 1; %s", name, doc.Schema, remedy)
 	}
 	return &Baseline{Entries: doc.Findings, File: file}, nil
 }

@@ -32,13 +32,13 @@ func TestBaselineForms(t *testing.T) {
 // way out.
 func TestBaselineFaults(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                                  "b.json:1: this is no baseline: it ends too early; atelier baseline write makes a new one",
-		"{\"schema\": 1, \"findings\": [\n": "b.json:1: this is no baseline: it ends too early",
-		"[]":                                "b.json:1: this is no baseline: this array is not what belongs here",
-		"{\"schema\": 2}":                   "b.json has the schema 2",
-		"{\"schema\": 1,\n\"nope\": 2}":     "b.json:2: this is no baseline: json: unknown field \"nope\"",
-		"{\"schema\": 1}\n{}":               "this is no baseline: there is something behind its end",
-		"{\"schema\": 1, \"findings\": [\n<<<<<<< HEAD\n" + entryA + "\n=======\n" + entryB + "\n>>>>>>> x\n]}\n": "b.json:2: a merge has left a conflict here",
+		"":                                  "b.json:1: invalid baseline: it ends too early; to create a new one, run atelier baseline write",
+		"{\"schema\": 1, \"findings\": [\n": "b.json:1: invalid baseline: it ends too early",
+		"[]":                                "b.json:1: invalid baseline: unexpected array",
+		"{\"schema\": 2}":                   "b.json has schema 2",
+		"{\"schema\": 1,\n\"nope\": 2}":     "b.json:2: invalid baseline: json: unknown field \"nope\"",
+		"{\"schema\": 1}\n{}":               "invalid baseline: unexpected text after the JSON",
+		"{\"schema\": 1, \"findings\": [\n<<<<<<< HEAD\n" + entryA + "\n=======\n" + entryB + "\n>>>>>>> x\n]}\n": "b.json:2: unresolved merge conflict",
 	} {
 		if _, err := ReadBaseline("b.json", []byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", text, err, want)

@@ -42,7 +42,7 @@ var formerNames = map[string]formerName{
 	"markdown/unescaped-pipe":      {now: "markdown/broken-table"},
 
 	"roadmap/count-claim": {because: "it accepted almost any number"},
-	"roadmap/phase-claim": {because: "it knew only two forms of a sentence"},
+	"roadmap/phase-claim": {because: "it recognized only two kinds of sentences"},
 
 	"suppression/misplaced":         {now: "suppression/malformed"},
 	"suppression/no-reason":         {now: "suppression/malformed"},

@@ -161,40 +161,40 @@ func (t *Addresses) Reserved() []string { return t.reserved }
 // reserve claims the addresses of the site's own.
 func (t *Addresses) reserve(c *Corpus) {
 	for page, what := range map[string]string{
-		HomePage: "the home page", NotFoundPage: "the 404 page", SearchPage: "the search", AlphabetPage: "the index from A to Z", ChangesPage: "the page of changes",
-		LLMsFile: "a file for language models", LLMsFullFile: "a file for language models", ModelFile: "the model", SiteMapFile: "the site map", FeedFile: "the feed",
-		".nojekyll": "a file for hosts", SiteMarker: "the mark of the folder",
+		HomePage: "the home page", NotFoundPage: "the 404 page", SearchPage: "the search", AlphabetPage: "the index from A to Z", ChangesPage: "the changes page",
+		LLMsFile: "a file for language models", LLMsFullFile: "a file for language models", ModelFile: "the model", SiteMapFile: "the sitemap", FeedFile: "the feed",
+		".nojekyll": "a file for web hosts", SiteMarker: "its marker file",
 	} {
 		t.claim(page, what)
 	}
 	for _, name := range siteAssets {
-		t.claim(name, "a file of its own")
+		t.claim(name, "a built-in file")
 	}
 	indexes := t.Indexes
 	for _, page := range indexes.All() {
-		t.claim(page, "a page that gathers from all documents")
+		t.claim(page, "an index of all documents")
 	}
 	for _, page := range []string{indexes.Violations, indexes.Examples, indexes.Comparisons} {
 		for _, d := range c.Domains {
 			if page != "" {
-				t.claim(c.PartPage(page, d), "a page that gathers from a domain")
+				t.claim(c.PartPage(page, d), "an index of a domain")
 			}
 		}
 	}
 	for _, page := range []string{indexes.Checklists, indexes.AntiPatterns} {
 		for _, d := range c.Domains {
 			if page != "" {
-				t.claim(c.GatheredPage(page, d), "a page that gathers from all documents")
+				t.claim(c.GatheredPage(page, d), "an index of all documents")
 			}
 		}
 	}
 	if indexes.Checklists != "" {
-		t.claim(MarkdownTwin(indexes.Checklists), "a page that gathers from all documents, as Markdown")
+		t.claim(MarkdownTwin(indexes.Checklists), "an index of all documents, as Markdown")
 	}
 	if len(c.Domains) > 0 {
 		for _, page := range []string{c.MatrixPage(), c.CoveragePage()} {
 			if !c.HasDocumentAt(page) {
-				t.claim(page, "a page that gathers from all documents")
+				t.claim(page, "an index of all documents")
 			}
 		}
 	}
@@ -279,7 +279,7 @@ func (t *Addresses) takenBy(name string) string {
 	case name == "":
 		return ""
 	case strings.HasPrefix(name, SearchShards):
-		return "a file of its own"
+		return "a built-in file"
 	case t.folders[name]:
 		return "a folder"
 	}

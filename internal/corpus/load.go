@@ -43,7 +43,7 @@ func (t *tree) file(cfg *config.Config, name string) *source.File {
 		if cfg.GitIgnores(name) {
 			hint = "add it to git, or " + hint
 		}
-		fault = parse.Unreadable(name, "source/unreadable", "it is not read: "+why, hint)
+		fault = parse.Unreadable(name, "source/unreadable", "the file was skipped: "+why, hint)
 	} else {
 		data, fault = content(t.fsys, name)
 	}
@@ -87,19 +87,19 @@ func unreadable(name string, err error) *parse.Document {
 	if errors.As(err, &pathError) {
 		reason = pathError.Err
 	}
-	message, hint := fmt.Sprintf("it cannot be read: %v", reason), "mend it, or remove it"
+	message, hint := fmt.Sprintf("the file cannot be read: %v", reason), "fix or remove the file"
 	var tooLarge *source.TooLarge
 	switch {
 	case errors.As(err, &tooLarge):
 		return parse.TooLarge(name, tooLarge.Size)
 	case errors.Is(err, source.ErrLink):
-		message, hint = "this is a symbolic link, and atelier does not read through links", "put the file itself here"
+		message, hint = "this is a symbolic link, which atelier never follows", "replace the link with the file itself"
 	case errors.Is(err, source.ErrNotRegular):
 		message, hint = "this is not a regular file", "remove it, or put a file in its place"
 	case errors.Is(err, fs.ErrNotExist):
-		message, hint = "it is gone", "run the command again"
+		message, hint = "the file no longer exists", "run the command again"
 	case errors.Is(err, fs.ErrPermission):
-		message, hint = "it cannot be read: permission denied", "give yourself the right to read it (chmod), or exclude it"
+		message, hint = "the file cannot be read: permission denied", "make the file readable (chmod), or ignore it in atelier.yaml"
 	}
 	return parse.Unreadable(name, "source/unreadable", message, hint)
 }
@@ -199,7 +199,7 @@ func (t *tree) enter(cfg *config.Config, globs []string, name string) error {
 		problem("this is a folder with the name of a document", "rename the folder")
 	}
 	if strings.Count(name, "/") >= deepest {
-		problem(fmt.Sprintf("this folder is more than %d folders deep, and nothing in it is read", deepest), "move it up")
+		problem(fmt.Sprintf("this folder is more than %d levels deep, so it was skipped", deepest), "move it closer to the corpus root")
 		return fs.SkipDir
 	}
 	return nil
@@ -214,7 +214,7 @@ func (t *tree) document(name string, entry fs.DirEntry) {
 	if err == nil && info.Size() <= parse.MaxFileSize { // a larger one is not read either
 		if t.size+info.Size() > mostBytes {
 			t.faults[name] = parse.Unreadable(name, "source/too-large",
-				fmt.Sprintf("the file is not read: the documents before it fill the limit of %d MiB for a corpus", mostBytes>>20),
+				fmt.Sprintf("the file was skipped: earlier documents have reached the limit of %d MiB for a corpus", mostBytes>>20),
 				"remove large documents, or ignore some in atelier.yaml")
 		} else {
 			t.size += info.Size()
@@ -299,8 +299,8 @@ func caseCollision(name, part, other string) *diag.Diagnostic {
 	}
 	d := &diag.Diagnostic{
 		Rule: "source/case-collision", Severity: diag.Error, File: source.NewFile(name, nil), Target: other,
-		Message: fmt.Sprintf("the %s “%s” differs from “%s” by case only", what, part, other),
-		Hint:    "rename one of the two: a file system without case keeps only one of them",
+		Message: fmt.Sprintf("the %s “%s” differs from “%s” only in case", what, part, other),
+		Hint:    "rename one of the two: a case-insensitive file system keeps only one of them",
 	}
 	if part == name {
 		d.Related = []diag.Related{{File: source.NewFile(other, nil), Message: "the other path"}}

@@ -134,7 +134,7 @@ func (c *Corpus) lookupPrincipleAnywhere(number int) (Named, error) {
 	case 1:
 		return Named{Principle: found[0]}, nil
 	}
-	return Named{}, fmt.Errorf("%d domains have a P%d: say which, as in %q", len(found), number, found[0].Name())
+	return Named{}, fmt.Errorf("%d domains have a P%d: choose one, for example %q", len(found), number, found[0].Name())
 }
 
 func (d *Domain) extent() string {
@@ -162,7 +162,7 @@ func (c *Corpus) lookupDomain(name, rest string) (*Domain, error) {
 			for _, d := range named {
 				choices = append(choices, strconv.Quote(d.Path+rest))
 			}
-			return nil, fmt.Errorf("%d domains are named %q: say which, as in %s", len(named), name, strings.Join(choices, " or "))
+			return nil, fmt.Errorf("%d domains are named %q: choose one, for example %s", len(named), name, strings.Join(choices, " or "))
 		}
 		if d := c.DomainByName(name); d != nil {
 			return d, nil
@@ -210,7 +210,7 @@ func (c *Corpus) lookupDocument(name string) (*Document, error) {
 	case 1:
 		return found[0], nil
 	}
-	return nil, fmt.Errorf("%d documents are named so: say which, as in %q or %q", len(found), found[0].Path, found[1].Path)
+	return nil, fmt.Errorf("%d documents have this name: choose one, for example %q or %q", len(found), found[0].Path, found[1].Path)
 }
 
 // Names are the names that the corpus knows, for suggestions.

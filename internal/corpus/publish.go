@@ -75,7 +75,7 @@ func (t *tree) judgeAsset(cfg *config.Config, name string) string {
 	ending := strings.ToLower(strings.TrimPrefix(path.Ext(name), "."))
 	switch {
 	case ending == "":
-		return "the site copies no files without an extension"
+		return "files without an extension are never published"
 	case !slices.Contains(published, ending):
 		return fmt.Sprintf("the site copies no .%s files", ending)
 	}

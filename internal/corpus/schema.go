@@ -158,7 +158,7 @@ var Schemas = []*Schema{
 		Columns: []Column{
 			{Name: "P-rule", Type: OwnPrinciple, Required: true, Filled: true, Unique: true, Rule: "trace/unknown-principle", Help: "start the row with a principle of the domain"},
 			{Name: "Core", Also: []string{"cores"}, Type: CorePrinciples, Required: true, Filled: true, Rule: "trace/no-core", Help: "write the core principles, the most important one first, for example “C1, C5”"},
-			{Name: "Why", Also: []string{"reason"}, Filled: true, Rule: "trace/no-reason", Help: "write why the principle is based on its core principles"},
+			{Name: "Why", Also: []string{"reason"}, Filled: true, Rule: "trace/no-reason", Help: "explain why the principle is based on its core principles"},
 		},
 		Rules: map[string]string{MissingColumn: "trace/no-core"},
 	},

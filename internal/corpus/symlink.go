@@ -77,20 +77,20 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 		real, fault := t.real(name)
 		exists, folder, _ := t.find(real)
 		at, found := slices.BinarySearch(t.documents, real)
-		message, hint := "", "put the file itself here"
+		message, hint := "", "replace the link with the file itself"
 		switch {
 		case isDocument(name) && config.Match(globs, name):
 			switch {
 			case found:
 				continue
 			case fault == Outside:
-				message, hint = "this is a symbolic link out of the corpus", "put what it leads to here instead"
+				message, hint = "this is a symbolic link out of the corpus", "replace the link with a copy of its target"
 			case fault == NoTarget:
-				message, hint = "this is a symbolic link that leads in a circle", "put the file itself here, or remove it"
+				message, hint = "this is a circular symbolic link", "replace the link with the file itself, or remove it"
 			case !exists:
-				message, hint = "this is a symbolic link to nothing", "put the file in the place that it leads to, or remove it"
+				message, hint = "this is a broken symbolic link", "restore the target, or remove the link"
 			default:
-				message = "this is a symbolic link, and atelier does not read through links"
+				message = "this is a symbolic link, which atelier never follows"
 			}
 			t.faults[name] = parse.Unreadable(name, "source/unreadable", message, hint)
 			missing = append(missing, name)
@@ -101,7 +101,7 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 		case fault == NoFault && (!exists || !folder || t.reads(at, real)):
 			continue
 		default:
-			message, hint = "this is a symbolic link to a folder, and its documents are not read", "put the folder itself here"
+			message, hint = "this is a symbolic link to a folder, and its documents are not read", "replace the link with the folder itself"
 			t.problems = append(t.problems, parse.Unreadable(name, "source/unreadable", message, hint).Problems...)
 		}
 	}

@@ -188,9 +188,9 @@ func TestAmbiguousNames(t *testing.T) {
 	c := load(t, "-- domains/go/first-principles.md --\n"+fmt.Sprintf(first, "One")+"-- domains/go/topic.md --\n# Topic\n"+
 		"-- languages/go/first-principles.md --\n"+fmt.Sprintf(first, "Two")+"-- languages/go/topic.md --\n# Topic\n")
 	for name, want := range map[string]string{
-		"go":    `2 domains are named "go": say which, as in "domains/go" or "languages/go"`,
-		"go P1": `2 domains are named "go": say which, as in "domains/go P1" or "languages/go P1"`,
-		"topic": `2 documents are named so: say which, as in "domains/go/topic.md" or "languages/go/topic.md"`,
+		"go":    `2 domains are named "go": choose one, for example "domains/go" or "languages/go"`,
+		"go P1": `2 domains are named "go": choose one, for example "domains/go P1" or "languages/go P1"`,
+		"topic": `2 documents have this name: choose one, for example "domains/go/topic.md" or "languages/go/topic.md"`,
 	} {
 		if _, err := Name(c, nil, name); err == nil || err.Error() != want {
 			t.Errorf("%s: got %v, want %s", name, err, want)
@@ -219,7 +219,7 @@ func TestUnknownNames(t *testing.T) {
 		"sample-no-shema":       `did you mean "sample-no-schema"?`,
 		"domains/sample/topics": `did you mean "domains/sample/topic.md"?`,
 		"link/dangeling":        `did you mean "link/dangling"?`,
-		"first-principles.md":   "2 documents are named so",
+		"first-principles.md":   "2 documents have this name",
 		"xy":                    "try a rule",
 		"":                      "try a rule",
 	} {
@@ -228,7 +228,7 @@ func TestUnknownNames(t *testing.T) {
 		}
 	}
 	two := load(t, sample+"-- domains/other/first-principles.md --\n# Other\n\n### P1. Another\nText.\n")
-	if _, err := Name(two, nil, "P1"); err == nil || !strings.Contains(err.Error(), `2 domains have a P1: say which, as in "sample P1"`) {
+	if _, err := Name(two, nil, "P1"); err == nil || !strings.Contains(err.Error(), `2 domains have a P1: choose one, for example "sample P1"`) {
 		t.Errorf("P1 of two domains: %v", err)
 	}
 	if got, err := Name(two, nil, "P2"); err != nil || !strings.HasPrefix(got, "sample P2") {

@@ -37,11 +37,11 @@ func tooDeep(text string) (at source.Span, rule, message string) {
 		line := text[start:end]
 		if len(line) > maxLine {
 			return source.Span{Start: start, End: start + 1}, "source/too-large",
-				fmt.Sprintf("this line is %d bytes long; the bound is %d", len(line), maxLine)
+				fmt.Sprintf("this line is %d bytes long; the limit is %d", len(line), maxLine)
 		}
 		if depth, indent := containers(line); max(depth, lists.add(line)) > maxDepth || indent > maxIndent {
 			return source.Span{Start: start, End: start + 1}, "source/too-deep",
-				fmt.Sprintf("quotes and lists are nested more than %d deep here", maxDepth)
+				fmt.Sprintf("quotes and lists are nested more than %d levels deep", maxDepth)
 		}
 		if mayBeHeading(line) {
 			if headings++; headings > maxHeadings {

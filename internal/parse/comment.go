@@ -258,8 +258,8 @@ func (d *Document) readComments(comments []comment) {
 	if misplaced != nil {
 		d.Problems = append(d.Problems, &diag.Diagnostic{
 			Rule: "generated/markers", Severity: diag.Error, File: d.File, Span: misplaced.Span,
-			Message: "this marker stands within a text, where it is none",
-			Hint:    "put it on a line of its own, with a blank line before it",
+			Message: "this marker has no effect inside a paragraph",
+			Hint:    "put it on its own line, with a blank line before it",
 		})
 		return
 	}
@@ -294,7 +294,7 @@ func (d *Document) pairMarkers() {
 		d.Generated = nil
 		p := &diag.Diagnostic{
 			Rule: "generated/markers", Severity: diag.Error, File: d.File, Span: m.Span, Message: message,
-			Hint: "each block is one <!-- atelier:begin NAME --> and one <!-- atelier:end -->",
+			Hint: "give each block one <!-- atelier:begin NAME --> and one <!-- atelier:end -->",
 		}
 		if other != nil {
 			p.Related = []diag.Related{{File: d.File, Span: other.Span, Message: "the other marker"}}
@@ -307,7 +307,7 @@ func (d *Document) pairMarkers() {
 			fault(m, "the block “"+m.Name+"” begins inside the block “"+open.Name+"”", open)
 			return
 		case m.Begin && seen[m.Name] != nil:
-			fault(m, "the block “"+m.Name+"” stands twice in this file", seen[m.Name])
+			fault(m, "the block “"+m.Name+"” appears twice in this file", seen[m.Name])
 			return
 		case m.Begin:
 			open = m

@@ -81,5 +81,5 @@ func affordableDefinitions(lines *text.Segments, src []byte, pc parser.Context) 
 			definitions++
 		}
 	}
-	return effortOf(pc).spend(definitions*lines.Len()/linesPerStep, lines.At(0).Start, "too many definitions of links are in this paragraph")
+	return effortOf(pc).spend(definitions*lines.Len()/linesPerStep, lines.At(0).Start, "this paragraph has too many link definitions")
 }

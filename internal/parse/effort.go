@@ -80,7 +80,7 @@ func (b boundedMarks) Parse(parent ast.Node, block text.Reader, pc parser.Contex
 	if d.PreviousDelimiter == nil { // the first of its block
 		e.marks, e.openers = 0, e.openers[:0]
 	}
-	if !e.spend(e.cost(d), d.Segment.Start, "too many emphasis marks (* _ ~) in this paragraph have no partner") {
+	if !e.spend(e.cost(d), d.Segment.Start, "too many emphasis marks (* _ ~) in this paragraph are unmatched") {
 		d.CanOpen, d.CanClose = false, false // goldmark passes over it
 	}
 	return n
@@ -139,7 +139,7 @@ func (b boundedReferences) Parse(parent ast.Node, block text.Reader, pc parser.C
 	if !bytes.HasPrefix(bytes.TrimPrefix(line, []byte("!")), []byte("[^")) {
 		return nil
 	}
-	if e := effortOf(pc); !e.spend(2*e.footnotes+linesOf(parent)/linesPerStep, segment.Start, "too many footnotes are defined and cited before this place") {
+	if e := effortOf(pc); !e.spend(2*e.footnotes+linesOf(parent)/linesPerStep, segment.Start, "the document has too many footnotes") {
 		return nil
 	}
 	return b.InlineParser.Parse(parent, block, pc)
@@ -160,7 +160,7 @@ func affordable(rows *text.Segments, first, columns int, src []byte, pc parser.C
 		// goldmark compares each bar that is escaped in code with all others.
 		escaped := bytes.Count(row.Value(src), []byte(`\|`))
 		e.bars += escaped
-		if !e.spend(2*escaped*e.bars, row.Start, "too many bars are escaped in code before this place") {
+		if !e.spend(2*escaped*e.bars, row.Start, "the document has too many escaped pipes in code") {
 			return false
 		}
 	}
@@ -175,7 +175,7 @@ func (d *Document) tooCostly(e *effort) bool {
 	at := d.File.LineSpan(d.File.Line(e.spent))
 	at.Start = min(e.spent, at.End)
 	at.End = min(at.Start+1, at.End)
-	d.problem("source/too-deep", at, e.message, "break the text up")
+	d.problem("source/too-deep", at, e.message, "split the text into smaller parts")
 	return true
 }
 
@@ -197,7 +197,7 @@ type boundedLinks struct {
 // Parse implements [parser.InlineParser].
 func (b boundedLinks) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
 	if line, segment := block.PeekLine(); line[0] == ']' {
-		if !effortOf(pc).spend(linesOf(parent)/linesPerStep, segment.Start, "too many links before this place are in one paragraph") {
+		if !effortOf(pc).spend(linesOf(parent)/linesPerStep, segment.Start, "this paragraph has too many links") {
 			return nil
 		}
 	}

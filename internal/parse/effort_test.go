@@ -36,7 +36,7 @@ func TestTooCostly(t *testing.T) {
 		"a footnote again":    {"[^1]: x\n\n" + strings.Repeat("a [^1]\n", 20_000), "footnotes"},
 		"missing cells":       {strings.Repeat("|a", 1000) + "|\n" + strings.Repeat("|-", 1000) + "|\n" + strings.Repeat("|a|\n", 1000), "cells"},
 		"links":               {strings.Repeat("[a]\n", 20_000), "links"},
-		"escaped bars":        {"| A |\n|--|\n" + strings.Repeat("| `a\\|` |\n", 10_000), "bars"},
+		"escaped bars":        {"| A |\n|--|\n" + strings.Repeat("| `a\\|` |\n", 10_000), "escaped pipes"},
 
 		"tags":             {strings.Repeat("<b>", 2000), "tags"},
 		"keys":             {strings.Repeat("<kbd>A</kbd> <kbd>B</kbd><br>\n", 2000), ""},

@@ -25,7 +25,7 @@ import (
 const maxFrontMatter = 8 << 10
 
 // badYAML is the way out of front matter that is not read.
-const badYAML = "write “key: value” lines between the two lines of dashes, or take the block out"
+const badYAML = "write “key: value” lines between the two lines of dashes, or remove the front matter"
 
 // metaReader is goldmark with goldmark-meta alone: it sees only blocks that
 // scanFrontMatter has found sound, since goldmark-meta takes any text between
@@ -107,13 +107,13 @@ func (d *Document) readFrontMatter() int {
 	yamlText := d.File.Slice(block)
 	if len(yamlText) > maxFrontMatter {
 		d.problem("markdown/front-matter", block,
-			fmt.Sprintf("the front matter is %d bytes long; the bound is %d", len(yamlText), maxFrontMatter),
+			fmt.Sprintf("the front matter is %d bytes long; the limit is %d", len(yamlText), maxFrontMatter),
 			"move the text into the page")
 		return body
 	}
 	if at := source.YAMLTooDeep(yamlText); at >= 0 {
 		d.problem("markdown/front-matter", source.Span{Start: block.Start + at, End: block.Start + at + 1},
-			fmt.Sprintf("the front matter is nested more than %d deep here", source.DeepestYAML), "write it flat")
+			fmt.Sprintf("the front matter is nested more than %d levels deep", source.DeepestYAML), "use fewer levels")
 		return body
 	}
 	file, err := yamlparser.ParseBytes([]byte(yamlText), 0)
@@ -127,7 +127,7 @@ func (d *Document) readFrontMatter() int {
 	}
 	if len(file.Docs) > 0 && file.Docs[0].Body != nil {
 		if _, ok := file.Docs[0].Body.(*yamlast.MappingNode); !ok {
-			d.problem("markdown/front-matter", block, "the front matter is no list of keys and values", badYAML)
+			d.problem("markdown/front-matter", block, "the front matter must contain “key: value” pairs", badYAML)
 			return body
 		}
 	}

@@ -30,7 +30,7 @@ var frontKeys = map[string]frontKey{
 	"requirements": {list: true, fault: func(text string) string {
 		for item := range strings.SplitSeq(text, ",") {
 			if item = strings.TrimSpace(item); item != "" && ID(item) == nil {
-				return fmt.Sprintf("the requirement “%s” is no id of a register, such as ATELIER-97", item)
+				return fmt.Sprintf("the requirement “%s” must be a register id, such as ATELIER-97", item)
 			}
 		}
 		return ""
@@ -80,16 +80,16 @@ func (d *Document) checkFrontMatter(at int, pairs []*yamlast.MappingValueNode) {
 			switch {
 			case value == nil:
 			case !isText:
-				what := "a text"
+				what := "a string"
 				if known.list {
-					what = "a text or a list of texts"
+					what = "a string or a list of strings"
 				}
 				d.problem("markdown/front-matter", place(value),
-					fmt.Sprintf("the front matter's “%s” must be %s; this is not one, so nothing is read from it", key, what),
-					"write a text, in quotes where YAML would read something else")
+					fmt.Sprintf("the front matter's “%s” must be %s, so this value is ignored", key, what),
+					"write a string, and put it in quotes if needed")
 			case known.fault != nil:
 				if fault := known.fault(text); fault != "" {
-					d.problem("markdown/front-matter", place(value), fault, "correct it, or take it out")
+					d.problem("markdown/front-matter", place(value), fault, "correct or remove the value")
 				}
 			}
 		}

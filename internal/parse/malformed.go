@@ -25,13 +25,13 @@ func (r headingRest) loose() bool {
 func malformed(s *Section, rest headingRest) string {
 	switch {
 	case rest.lower:
-		return "the letter is lower case"
+		return "the letter is lowercase"
 	case rest.zero:
 		return "the number starts with a zero"
 	case rest.title == "":
 		return "it has no title"
 	case rest.separator != ". ":
-		return "the number is not followed by a full stop and a space"
+		return "the number is not followed by a period and a space"
 	case s.Level != 3:
 		return "it is not a level-3 heading"
 	}

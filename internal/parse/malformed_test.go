@@ -27,7 +27,7 @@ func defined(text string) string {
 }
 
 func TestMalformedHeadings(t *testing.T) {
-	const stop = "[the number is not followed by a full stop and a space]"
+	const stop = "[the number is not followed by a period and a space]"
 	for _, test := range []struct{ name, text, want string }{
 		{"right", "### P1. One\nText.", "P1 One"},
 		{"no full stop", "### P1 One\nText.", "P1 One " + stop},
@@ -35,7 +35,7 @@ func TestMalformedHeadings(t *testing.T) {
 		{"parenthesis", "### P1) One\nText.", "P1 One " + stop},
 		{"dash", "### P1 — One\nText.", "P1 One " + stop},
 		{"no space behind the stop", "### P1.One\nText.", "P1 One " + stop},
-		{"lower case", "### p1. One\nText.", "P1 One [the letter is lower case]"},
+		{"lower case", "### p1. One\nText.", "P1 One [the letter is lowercase]"},
 		{"leading zero", "### P01. One\nText.", "P1 One [the number starts with a zero]"},
 		{"level", "## P1. One\nText.", "P1 One [it is not a level-3 heading]"},
 		{"underlined", "P1. One\n---\nText.", "P1 One [it is not a level-3 heading]"},

@@ -51,7 +51,7 @@ func Unreadable(path, rule, message, hint string) *Document {
 // TooLarge is the document of a file that is larger than [MaxFileSize].
 func TooLarge(path string, size int64) *Document {
 	return Unreadable(path, "source/too-large",
-		fmt.Sprintf("the file is not read: it has %d bytes, and the limit is %d MiB", size, MaxFileSize>>20),
+		fmt.Sprintf("the file was skipped: it has %d bytes, and the limit is %d MiB", size, MaxFileSize>>20),
 		"split it, or ignore it in atelier.yaml")
 }
 
@@ -65,7 +65,7 @@ func File(file *source.File, prefixes ...string) *Document {
 	d := newDocument(file)
 	d.prefixes = prefixes
 	if at, rule, message := tooDeep(file.Text); rule != "" {
-		d.problem(rule, at, message, "break the text up")
+		d.problem(rule, at, message, "split the text into smaller parts")
 		return d
 	}
 	body := d.readFrontMatter()

@@ -31,7 +31,7 @@ func emptySection(d *corpus.Document, s *parse.Section) *diag.Diagnostic {
 	return &diag.Diagnostic{
 		File: d.File, Span: s.Span, Target: s.Text,
 		Message: fmt.Sprintf("the section “%s” has no text", s.Text),
-		Hint:    fmt.Sprintf("write what %s means for this topic, or remove the heading", s.Principles[0].Text),
+		Hint:    fmt.Sprintf("explain what %s means for this topic, or remove the heading", s.Principles[0].Text),
 	}
 }
 

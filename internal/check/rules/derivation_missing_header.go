@@ -29,8 +29,8 @@ func missingHeader(d *corpus.Document) *diag.Diagnostic {
 	found := &diag.Diagnostic{
 		File: d.File, Span: d.TitleSpan, Target: d.Path, Paths: []string{d.Path},
 		Message: fmt.Sprintf("the document has no derivation header; it should start with “> Derives from `%s`. Applies …”", first.Path),
-		Hint:    "say right under the title what the document derives from, and which principles it applies",
-		Related: []diag.Related{{File: first.File, Span: first.TitleSpan, Message: "the first-principles of its domain"}},
+		Hint:    "add a header below the title, and list the principles that the document applies",
+		Related: []diag.Related{{File: first.File, Span: first.TitleSpan, Message: "the principles of its domain"}},
 	}
 	if d.Title == "" {
 		found.Span = source.Span{Start: d.Front.Span.End, End: d.Front.Span.End}

@@ -11,7 +11,7 @@ import (
 var derivationUndeclaredLink = &check.Rule{
 	Name:     "derivation/undeclared-link",
 	Severity: diag.Info,
-	Summary:  "a link into another domain is declared neither in the header nor in the relationship list",
+	Summary:  "a link to another domain isn't declared in the header or the relationship list",
 	Part: func(p *check.Pass) {
 		for _, domain := range p.Corpus.Domains {
 			undeclaredDomains(p, domain)
@@ -39,8 +39,8 @@ func undeclaredDomains(p *check.Pass, domain *corpus.Domain) {
 		}
 		declared[folder] = true
 		found := undeclaredLink(d, ref, folder)
-		found.Message = fmt.Sprintf("“%s” leads into %s, which the relationship list does not name", ref.Text, folder)
-		found.Hint = "add it to the relationship list, with the principles that lean on it and why"
+		found.Message = fmt.Sprintf("“%s” links to %s, which the relationship list does not name", ref.Text, folder)
+		found.Hint = "add it to the relationship list, with the principles that depend on it and the reason"
 		if len(d.Relations) > 0 {
 			found.Related = append(found.Related, diag.Related{File: d.File, Span: d.Relations[0].Span, Message: "the relationship list"})
 		}
@@ -66,8 +66,8 @@ func undeclaredDocuments(p *check.Pass, d *corpus.Document) {
 		}
 		declared.documents[keyOf(ref.Path)] = true
 		found := undeclaredLink(d, ref, ref.Path)
-		found.Message = fmt.Sprintf("“%s” leads into another domain, but neither the header nor the relationship list of %s declares %s", ref.Text, d.Domain.Name, ref.Path)
-		found.Hint = "declare it in the header, with what it is for: “Cross-links `…` for …”"
+		found.Message = fmt.Sprintf("“%s” links to another domain, but neither the header nor the relationship list of %s declares %s", ref.Text, d.Domain.Name, ref.Path)
+		found.Hint = "declare it in the header, with its purpose: “Cross-links `…` for …”"
 		found.Related = append(found.Related, diag.Related{File: d.File, Span: h.Span, Message: "the derivation header"})
 		p.Report(found)
 	}

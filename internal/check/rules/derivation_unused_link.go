@@ -42,7 +42,7 @@ func unusedCrossLinks(p *check.Pass, d *corpus.Document) {
 		}
 		seen[keyOf(ref.Path)] = true
 		found := unusedLink(d, ref)
-		found.Message = fmt.Sprintf("the header declares a cross-link to “%s”, but nothing below it uses that", ref.Text)
+		found.Message = fmt.Sprintf("the header declares a cross-link to “%s”, but the document never uses it", ref.Text)
 		found.Hint = "add the link to the text, or remove it from the header"
 		p.Report(found)
 	}
@@ -86,7 +86,7 @@ func unusedRelations(p *check.Pass, domain *corpus.Domain) {
 		found := unusedLink(d, ref)
 		found.Severity = diag.Info
 		found.Message = fmt.Sprintf("the relationship list names “%s”, but the rest of the document never refers to that domain", ref.Text)
-		found.Hint = "refer to it where the domain leans on it, or take it off the list"
+		found.Hint = "link to it in the text, or remove it from the list"
 		p.Report(found)
 	}
 }
@@ -119,7 +119,7 @@ func unusedLink(d *corpus.Document, ref *corpus.Reference) *diag.Diagnostic {
 		File: d.File, Span: ref.Span, Target: ref.Path, Paths: []string{d.Path},
 	}
 	if ref.Target != nil {
-		found.Related = []diag.Related{shownTitle(ref.Target, "the document that is declared")}
+		found.Related = []diag.Related{shownTitle(ref.Target, "the declared document")}
 	}
 	return found
 }

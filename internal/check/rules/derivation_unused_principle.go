@@ -25,13 +25,13 @@ func unusedPrinciple(d *corpus.Document, a application) *diag.Diagnostic {
 	p := a.principle
 	found := &diag.Diagnostic{
 		File: d.File, Span: a.mention.Span, Target: p.Name(), Paths: []string{d.Path},
-		Message: fmt.Sprintf("the header applies %s %s, but nothing below it names %s", p.ID(), p.Title, p.ID()),
-		Hint:    fmt.Sprintf("name %s in the text that applies it, or remove it from the header", p.ID()),
+		Message: fmt.Sprintf("the header applies %s %s, but the text never mentions %s", p.ID(), p.Title, p.ID()),
+		Hint:    fmt.Sprintf("cite %s in the text that applies it, or remove it from the header", p.ID()),
 		Related: []diag.Related{{File: p.Domain.First.File, Span: p.Section.Span, Message: p.ID() + " is defined here"}},
 	}
 	if !a.primary {
 		found.Severity = diag.Info
-		found.Message = fmt.Sprintf("the header also applies %s %s, but nothing below it names %s", p.ID(), p.Title, p.ID())
+		found.Message = fmt.Sprintf("the header also applies %s %s, but the text never mentions %s", p.ID(), p.Title, p.ID())
 	}
 	return found
 }

@@ -14,7 +14,7 @@ import (
 var derivationWrongBase = &check.Rule{
 	Name:     "derivation/wrong-base",
 	Severity: diag.Error,
-	Summary:  "a derivation header names another document than the first-principles of its domain",
+	Summary:  "a derivation header doesn't name the principles file of its own domain",
 	Part: func(p *check.Pass) {
 		for _, d := range derivedDocuments(p.Corpus) {
 			if h := derivationHeader(d); h != nil {
@@ -30,7 +30,7 @@ func wrongBase(d *corpus.Document) *diag.Diagnostic {
 	first := d.Domain.First
 	found := &diag.Diagnostic{
 		File: d.File, Hint: fmt.Sprintf("write “Derives from `%s`”, or move the document to the domain that it derives from", first.Path),
-		Related: []diag.Related{{File: first.File, Span: first.TitleSpan, Message: "the first-principles of its domain"}},
+		Related: []diag.Related{{File: first.File, Span: first.TitleSpan, Message: "the principles of its domain"}},
 	}
 	h := d.Header
 	if h.Base == nil {
@@ -84,7 +84,7 @@ func quotedBase(d *corpus.Document) *corpus.Reference {
 
 // otherPhrase says that a header names its base in other words than those that are read.
 func otherPhrase(base *corpus.Reference) string {
-	return fmt.Sprintf("the header names “%s”, but without the words “Derives from” before it, which atelier looks for", base.Text)
+	return fmt.Sprintf("the header names “%s”, but doesn't start with “Derives from”", base.Text)
 }
 
 func withEnding(path string) string { return strings.TrimSuffix(path, ".md") + ".md" }

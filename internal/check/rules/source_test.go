@@ -55,7 +55,7 @@ func TestUnreadableFolder(t *testing.T) {
 		"review/notes.md": {Data: []byte("# Notes\n\nSee `domains/b/x`, [y](../domains/b/x.md#part), `domains/b/z`.\n")},
 	}
 	got := group(t, deafFS{tree, "domains/b"}, "link", "source")
-	want := []string{"domains/b:1:1: error[source/unreadable] it cannot be read: permission denied"}
+	want := []string{"domains/b:1:1: error[source/unreadable] the file cannot be read: permission denied"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -121,7 +121,7 @@ func TestLinkToNothing(t *testing.T) {
 	if err := os.Symlink("nothing.md", filepath.Join(dir, "review", "more.md")); err != nil {
 		t.Fatal(err)
 	}
-	want := []string{"review/more.md:1:1: error[source/unreadable] this is a symbolic link to nothing"}
+	want := []string{"review/more.md:1:1: error[source/unreadable] this is a broken symbolic link"}
 	if diff := cmp.Diff(want, group(t, os.DirFS(dir), "manifest", "source")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
