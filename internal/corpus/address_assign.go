@@ -249,6 +249,9 @@ func (t *Addresses) place(wanted, suffix, twin, what string) (got, by string) {
 	}
 	extension := path.Ext(wanted)
 	got, by = wanted, cmp.Or(t.takenBy(wanted), t.takenBy(twin))
+	if t.blockedBy(FoldPath(path.Dir(wanted))) != "" { // no other name in this folder is free
+		wanted = strings.ReplaceAll(wanted, "/", "-")
+	}
 	for n := 1; !free(got); n++ {
 		got = strings.TrimSuffix(wanted, extension) + suffix + extension
 		if n > 1 {
@@ -271,19 +274,23 @@ func (t *Addresses) claim(name, what string) {
 	}
 }
 
-// takenBy says what stands at a path, or where a folder of it would stand; ""
-// where nothing does.
+// takenBy says what keeps a file from having a path, or returns "".
 func (t *Addresses) takenBy(name string) string {
-	name = FoldPath(name)
-	switch {
+	switch name = FoldPath(name); {
 	case name == "":
 		return ""
-	case strings.HasPrefix(name, SearchShards):
-		return "a built-in file"
 	case t.folders[name]:
 		return "a folder"
 	}
-	for at := name; at != "."; at = path.Dir(at) {
+	return t.blockedBy(name)
+}
+
+// blockedBy says what keeps a folder from having a folded path, or returns "".
+func (t *Addresses) blockedBy(folder string) string {
+	for at := folder; at != "."; at = path.Dir(at) {
+		if at+"/" == SearchShards {
+			return "the search index"
+		}
 		if what := t.taken[at]; what != "" {
 			return what
 		}
