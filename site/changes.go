@@ -149,7 +149,7 @@ func (s *builder) violationsNow() map[string]bool {
 	out := map[string]bool{}
 	for _, d := range s.corpus.Documents {
 		for _, v := range d.Violations {
-			out[d.Path+"\x00"+oneLine(v.Text)] = true
+			out[d.Path+"\x00"+source.OneLine(v.Text)] = true
 		}
 	}
 	return out
@@ -164,17 +164,14 @@ func saysNow(named corpus.Named, diff []segment) bool {
 	case named.Core != nil:
 		text = named.Core.Document.StatementText(named.Core.Definition)
 	case named.AntiPattern != nil:
-		text = oneLine(named.AntiPattern.Summary)
+		text = source.OneLine(named.AntiPattern.Summary)
 	}
 	var excerpt strings.Builder
 	for _, part := range diff {
 		excerpt.WriteString(part.Text)
 	}
-	return strings.Contains(text, strings.Trim(oneLine(excerpt.String()), "… "))
+	return strings.Contains(text, strings.Trim(source.OneLine(excerpt.String()), "… "))
 }
-
-// oneLine is a text with single spaces.
-func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // addedDocuments are the paths of the documents that a week brought.
 func addedDocuments(list []*changes.Change) map[string]bool {

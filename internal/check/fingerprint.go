@@ -10,6 +10,7 @@ import (
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // Fingerprints names findings so that they can be recognised in another
@@ -44,7 +45,7 @@ func FingerprintsAs(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]s
 			started[at] = h
 		}
 		h := clone(started[at])
-		fmt.Fprint(h, oneLine(d.Target))
+		fmt.Fprint(h, source.OneLine(d.Target))
 		key := [sha256.Size]byte(h.Sum(nil))
 		ordinals[key]++
 		fmt.Fprintf(h, "\x00%d", ordinals[key])
@@ -71,12 +72,12 @@ func setPassages(c *corpus.Corpus, ds []*diag.Diagnostic) {
 		}
 		b := blockOf(c, d)
 		if b == nil {
-			text := oneLine(d.File.Slice(d.File.LineSpan(d.File.Line(d.Span.Start))))
+			text := strings.Clone(source.OneLine(d.File.Slice(d.File.LineSpan(d.File.Line(d.Span.Start)))))
 			d.Passage = &text
 			continue
 		}
 		if texts[b] == nil {
-			text := oneLine(b.Prose.Text)
+			text := strings.Clone(source.OneLine(b.Prose.Text))
 			texts[b] = &text
 		}
 		d.Passage = texts[b]
@@ -98,6 +99,3 @@ func blockOf(c *corpus.Corpus, d *diag.Diagnostic) *parse.Block {
 	}
 	return nil
 }
-
-// oneLine is text without its wrapping and padding.
-func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -14,6 +14,9 @@ func (c *Corpus) InCollection(name string) bool { return c.inCollection(name) }
 // exists, of one that the manifest plans, or else the first folder below its
 // collection. It is "" outside of collections and for core.
 func (c *Corpus) DomainFolder(name string) string {
+	if d := c.byPath[name]; d != nil && d.Domain != nil && d.Domain.Path == name[:max(0, strings.LastIndexByte(name, '/'))] {
+		return d.Domain.Path
+	}
 	if c.Core != nil && inFolder(name, path.Dir(c.Core.Path)) {
 		return ""
 	}

@@ -13,6 +13,9 @@ import (
 // a folder "domains" and a MANIFEST.md too.
 func IsRoot(fsys fs.FS) bool {
 	cfg := config.Default()
+	if manifest, _ := content(fsys, cfg.Manifest); bytes.Contains(manifest, []byte("first-principles")) {
+		return true
+	}
 	for _, glob := range cfg.Collections {
 		for _, below := range []string{"*", "*/*"} {
 			if found, _ := fs.Glob(fsys, path.Join(collectionRoot(glob), below, cfg.Principles)); len(found) > 0 {
@@ -20,8 +23,7 @@ func IsRoot(fsys fs.FS) bool {
 			}
 		}
 	}
-	manifest, fault := content(fsys, cfg.Manifest)
-	return fault == nil && bytes.Contains(manifest, []byte("first-principles"))
+	return false
 }
 
 // Strays are the paths of the files with the name for principles that belong to no

@@ -71,7 +71,8 @@ func placeholder(destination string) bool {
 			return true
 		}
 	}
-	return strings.HasPrefix(destination, "$") || strings.HasPrefix(destination, "{") || nameToCome.MatchString(destination)
+	return strings.HasPrefix(destination, "$") || strings.HasPrefix(destination, "{") ||
+		strings.ContainsAny(destination, "NXL") && nameToCome.MatchString(destination)
 }
 
 // nameToCome is what people or programs replace: "NNNN-title.md" and "IMAGE_URL/a.png".

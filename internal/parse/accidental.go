@@ -21,24 +21,9 @@ type AccidentalList struct {
 	Before source.Span
 }
 
-// accidentalLists finds the lists and headings directly below a line of prose that nobody
-// meant. Such a line closes parentheses, strong text, or code of the text above it. In a
-// paragraph that isn't part of a list, it may also be the only item and go on like a sentence.
-func (d *Document) accidentalLists(tree ast.Node) []AccidentalList {
-	var out []AccidentalList
-	_ = ast.Walk(tree, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering || n.Type() == ast.TypeInline {
-			return ast.WalkSkipChildren, nil
-		}
-		if a, ok := d.interrupts(n); ok {
-			out = append(out, a)
-		}
-		return ast.WalkContinue, nil
-	})
-	return out
-}
-
-// interrupts reports whether a list or heading interrupts a sentence, and where.
+// interrupts reports whether a node is a list or heading that interrupts a sentence. Such a
+// line closes parentheses, bold text, or code of the line above. Outside of lists, it can
+// also be a single item that continues the sentence.
 func (d *Document) interrupts(n ast.Node) (AccidentalList, bool) {
 	marker := d.marker(n)
 	above := n.PreviousSibling()

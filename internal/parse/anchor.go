@@ -16,8 +16,11 @@ import (
 // hyphen, everything else gone.
 func Slug(text string) string {
 	var b strings.Builder
+	b.Grow(len(text))
 	for _, r := range text {
 		switch {
+		case 'a' <= r && r <= 'z':
+			b.WriteByte(byte(r))
 		case r == ' ' || r == '-':
 			b.WriteByte('-')
 		case unicode.IsLetter(r) || unicode.IsMark(r) || unicode.IsNumber(r) || unicode.Is(unicode.Pc, r):

@@ -49,8 +49,12 @@ func tooDeep(text string) (at source.Span, rule, message string) {
 					fmt.Sprintf("the document has more than %d headings", maxHeadings)
 			}
 		}
-		if strings.TrimLeft(line, " \t>") == "" {
+		if unindented(line) == "" {
 			open, unclosed = 0, 0
+		}
+		if strings.IndexByte(line, '[') < 0 && strings.IndexByte(line, ']') < 0 {
+			start = end + 1
+			continue
 		}
 		lastClose := strings.LastIndexByte(line, ')')
 		for i := 0; i < len(line); i++ {
@@ -79,8 +83,8 @@ func tooDeep(text string) (at source.Span, rule, message string) {
 
 // mayBeHeading reports whether a line begins like a heading, or underlines one.
 func mayBeHeading(line string) bool {
-	line = strings.TrimLeft(line, " \t>")
-	return strings.HasPrefix(line, "#") || line != "" && strings.Trim(strings.TrimRight(line, " \t\r"), line[:1]) == "" && (line[0] == '-' || line[0] == '=')
+	line = unindented(line)
+	return strings.HasPrefix(line, "#") || line != "" && (line[0] == '-' || line[0] == '=') && strings.Trim(strings.TrimRight(line, " \t\r"), line[:1]) == ""
 }
 
 // nesting follows how deep lists nest over lines, by the columns of the marks that
@@ -92,7 +96,7 @@ type nesting struct {
 
 // add takes in the next line and gives the depth at it.
 func (n *nesting) add(line string) int {
-	at := len(line) - len(strings.TrimLeft(line, " \t>"))
+	at := len(line) - len(unindented(line))
 	if at == len(line) {
 		n.blank = true
 		return len(n.columns)
@@ -127,7 +131,7 @@ func listMarks(line string, at int) int {
 			break
 		}
 		n++
-		at = end + len(line[end:]) - len(strings.TrimLeft(line[end:], " \t>"))
+		at = end + len(line[end:]) - len(unindented(line[end:]))
 	}
 	return n
 }
@@ -166,4 +170,12 @@ func containers(line string) (depth, indent int) {
 		}
 	}
 	return depth, indent
+}
+
+// unindented returns a line without its indentation and quote marks.
+func unindented(line string) string {
+	for line != "" && (line[0] == ' ' || line[0] == '\t' || line[0] == '>') {
+		line = line[1:]
+	}
+	return line
 }

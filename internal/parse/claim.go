@@ -24,6 +24,9 @@ func (d *Document) readClaims() {
 }
 
 func (d *Document) coverageClaims(b *Block) {
+	if !strings.Contains(b.Prose.Text, "principles") { // faster than a search that starts with a space
+		return
+	}
 	const phrase = " core principles"
 	text := b.Prose.Text
 	for at := 0; ; {

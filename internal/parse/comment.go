@@ -271,7 +271,7 @@ func newIgnore(file *source.File, c comment, body string) *Ignore {
 	ruleAt := len(body) - len(strings.TrimLeft(rest, " \t\n"))
 	rule, reason, _ := strings.Cut(body[ruleAt:], ":")
 	rule = strings.TrimSpace(rule)
-	ig := &Ignore{Rule: rule, Reason: strings.Join(strings.Fields(reason), " "), Span: c.span, Target: c.after, Whole: c.first}
+	ig := &Ignore{Rule: rule, Reason: source.OneLine(reason), Span: c.span, Target: c.after, Whole: c.first}
 	ig.RuleSpan = source.Span{Start: c.body.Start + ruleAt, End: c.body.Start + ruleAt + len(rule)}
 	if rule == "" {
 		ig.RuleSpan = c.span

@@ -98,7 +98,7 @@ func (d *Document) checkFrontMatter(at int, pairs []*yamlast.MappingValueNode) {
 
 // frontTitle takes the title of the page from the front matter.
 func (d *Document) frontTitle(title string, at source.Span) {
-	if title = strings.Join(strings.Fields(title), " "); title != "" {
+	if title = source.OneLine(title); title != "" {
 		d.Title, d.TitleSpan = title, at
 	}
 }

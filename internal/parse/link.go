@@ -162,6 +162,9 @@ func linkEnd(src string, at int) int {
 func (c *collector) definitions(root ast.Node) {
 	c.defs = map[string]*Link{}
 	src := c.doc.File.Text
+	if !strings.Contains(src, "]:") {
+		return
+	}
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering || n.Type() == ast.TypeInline {
 			return ast.WalkSkipChildren, nil

@@ -80,7 +80,6 @@ func File(file *source.File, prefixes ...string) *Document {
 	c.definitions(tree)
 	c.children(tree, context{row: -1})
 	c.finish()
-	d.Accidental = d.accidentalLists(tree)
 	if conflicts := d.conflicts(); len(conflicts) > 0 {
 		return conflicted(file, conflicts)
 	}
@@ -139,7 +138,8 @@ type collector struct {
 	quotes   int
 	comments []comment
 	defs     map[string]*Link
-	block    *Block // the block whose inlines are being walked
+	block    *Block  // the block whose inlines are being walked
+	pieces   []piece // a buffer for the block that is being read
 	tagsIn   map[ast.Node][]*RawHTML
 }
 
@@ -162,6 +162,9 @@ func (c *collector) children(n ast.Node, ctx context) {
 }
 
 func (c *collector) node(n ast.Node, ctx context) {
+	if a, ok := c.doc.interrupts(n); ok {
+		c.doc.Accidental = append(c.doc.Accidental, a)
+	}
 	switch n := n.(type) {
 	case *ast.Heading:
 		c.heading(n, ctx)
@@ -306,6 +309,7 @@ func startsFence(line, marks string) bool {
 
 func (c *collector) code(n ast.Node) string {
 	var b strings.Builder
+	b.Grow(linesSpan(n).Len())
 	for i := range n.Lines().Len() {
 		line := n.Lines().At(i)
 		b.Write(line.Value(c.src))

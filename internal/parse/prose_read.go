@@ -3,6 +3,7 @@ package parse
 import (
 	"bytes"
 	"html"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -35,12 +36,13 @@ func (c *collector) readProse(block ast.Node) *Prose {
 	if p := c.plainProse(block); p != nil {
 		return p
 	}
-	b := &proseBuilder{c: c, src: c.src, whole: c.doc.File.Text, prose: &Prose{}}
+	b := &proseBuilder{c: c, src: c.src, whole: c.doc.File.Text, prose: &Prose{pieces: c.pieces[:0]}}
 	b.out.Grow(linesSpan(block).Len())
 	for c := block.FirstChild(); c != nil; c = c.NextSibling() {
 		b.inline(c)
 	}
 	b.flush("")
+	c.pieces, b.prose.pieces = b.prose.pieces, slices.Clone(b.prose.pieces)
 	b.prose.Text = b.out.String()
 	trimRight := len(strings.TrimRight(b.prose.Text, " \n"))
 	b.prose.Text = b.prose.Text[:trimRight]
@@ -141,7 +143,7 @@ func (b *proseBuilder) children(n ast.Node) {
 // text writes source text, with backslash escapes and entities resolved.
 func (b *proseBuilder) text(start, stop int, raw bool) {
 	src := b.src[start:stop]
-	if raw {
+	if raw || bytes.IndexByte(src, '\\') < 0 && bytes.IndexByte(src, '&') < 0 {
 		b.verbatim(start, stop)
 		return
 	}

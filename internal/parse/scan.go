@@ -40,11 +40,21 @@ func (s *scanner) add(m *Mention) *Mention {
 	return m
 }
 
-// prose reads running text up to limit.
+// prose reads running text up to limit. Every mention has a digit or a slash, so it skips
+// the words without one.
 func (s *scanner) prose(limit int) {
-	for s.at < limit {
-		s.token(limit)
+	for at := s.at; at < limit; at++ {
+		if c := s.text[at]; c != '/' && !isDigit(c) {
+			continue
+		}
+		skipped := strings.TrimSuffix(s.text[s.at:at], "Pattern ")
+		s.at += strings.LastIndexByte(skipped, ' ') + 1
+		for s.at <= at {
+			s.token(limit)
+		}
+		at = s.at - 1
 	}
+	s.at = max(s.at, limit)
 }
 
 // token reads one token of running text that ends at limit at the latest.
@@ -330,7 +340,7 @@ func previousWord(text string) string {
 	if !ok {
 		return ""
 	}
-	before := strings.TrimRight(text, "abcdefghijklmnopqrstuvwxyz0123456789-")
+	before := strings.TrimRightFunc(text, func(r rune) bool { return 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' })
 	word := text[len(before):]
 	if !isDomainWord(word) || endsInWord(before, "./") {
 		return ""

@@ -1,7 +1,6 @@
 package parse
 
 import (
-	"iter"
 	"sort"
 	"strings"
 	"unicode"
@@ -28,20 +27,12 @@ func (p *Prose) Sentence(offset int) Range {
 // exclamation mark ends one where white space and no lower-case letter follows,
 // outside of the ranges of code and of parentheses that close.
 func Sentences(text string, code []Range) []Range {
-	closed := closedParentheses(text, code)
 	var out []Range
-	start, depth := 0, 0
-	for i, c := range outside(text, code) {
-		switch {
-		case c == '(' && closed[i]:
-			depth++
-		case c == ')' && closed[i]:
-			depth--
-		case (c == '.' || c == '!' || c == '?') && depth == 0:
-			if end := sentenceEnd(text, i); end > 0 {
-				out = append(out, Range{start, end})
-				start = len(text) - len(strings.TrimLeft(text[end:], " "))
-			}
+	start := 0
+	for _, stop := range stops(text, code) {
+		if end := sentenceEnd(text, stop); end > 0 {
+			out = append(out, Range{start, end})
+			start = len(text) - len(strings.TrimLeft(text[end:], " "))
 		}
 	}
 	if start < len(text) {
@@ -50,20 +41,29 @@ func Sentences(text string, code []Range) []Range {
 	return out
 }
 
-// outside are the bytes of a text that lie in no range of code.
-func outside(text string, code []Range) iter.Seq2[int, byte] {
-	return func(yield func(int, byte) bool) {
-		for i := 0; i < len(text); i++ {
-			for len(code) > 0 && code[0].End <= i {
-				code = code[1:]
-			}
-			if len(code) > 0 && code[0].Start <= i {
-				i = code[0].End - 1
-			} else if !yield(i, text[i]) {
-				return
-			}
+// stops returns the offsets of the periods, question marks, and exclamation marks that are
+// neither in code nor in a pair of parentheses.
+func stops(text string, code []Range) []int {
+	var out, open []int // open has the length of out at each open parenthesis
+	for i := range len(text) {
+		c := text[i]
+		if c > '?' || c == ' ' {
+			continue
+		}
+		for len(code) > 0 && code[0].End <= i {
+			code = code[1:]
+		}
+		switch last := len(open) - 1; {
+		case len(code) > 0 && code[0].Start <= i:
+		case c == '(':
+			open = append(open, len(out))
+		case c == ')' && last >= 0:
+			out, open = out[:open[last]], open[:last]
+		case c == '.' || c == '!' || c == '?':
+			out = append(out, i)
 		}
 	}
+	return out
 }
 
 // sentenceEnd is the offset after the sentence that the mark at an offset ends,
@@ -91,20 +91,4 @@ func abbreviates(before string) bool {
 		}
 	}
 	return false
-}
-
-// closedParentheses are the offsets of the parentheses that have a partner.
-func closedParentheses(text string, code []Range) map[int]bool {
-	closed := map[int]bool{}
-	var open []int
-	for i, c := range outside(text, code) {
-		switch n := len(open); {
-		case c == '(':
-			open = append(open, i)
-		case c == ')' && n > 0:
-			closed[open[n-1]], closed[i] = true, true
-			open = open[:n-1]
-		}
-	}
-	return closed
 }

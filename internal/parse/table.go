@@ -8,6 +8,7 @@ import (
 	extast "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
 
 	"atelier/internal/source"
 )
@@ -115,7 +116,7 @@ func SplitRow(row string) []source.Span {
 	if at >= end {
 		return nil
 	}
-	var cells []source.Span
+	cells := make([]source.Span, 0, strings.Count(row[at:end], "|")+1)
 	for i := at; i <= end; i++ {
 		if i == end || row[i] == '|' && (i == 0 || row[i-1] != '\\') {
 			cells = append(cells, source.Span{Start: at, End: i})
@@ -213,8 +214,13 @@ type gfmTables struct{ parser.ParagraphTransformer }
 // Transform implements [parser.ParagraphTransformer].
 func (g gfmTables) Transform(node *ast.Paragraph, reader text.Reader, pc parser.Context) {
 	lines, src := node.Lines(), reader.Source()
+	possible := false
 	for i := 1; i < lines.Len(); i++ {
 		segment := lines.At(i)
+		if text := util.TrimLeftSpace(segment.Value(src)); len(text) > 0 && text[0] != '|' && text[0] != '-' && text[0] != ':' {
+			continue
+		}
+		possible = true
 		if n := DelimiterCells(string(segment.Value(src))); n > 0 {
 			header := lines.At(i - 1)
 			if len(SplitRow(strings.TrimSpace(string(header.Value(src))))) < n {
@@ -226,7 +232,9 @@ func (g gfmTables) Transform(node *ast.Paragraph, reader text.Reader, pc parser.
 			break // the lines below are rows
 		}
 	}
-	g.ParagraphTransformer.Transform(node, reader, pc)
+	if possible {
+		g.ParagraphTransformer.Transform(node, reader, pc)
+	}
 }
 
 // IsComparison reports whether a table compares choices: the first cell of each row is bold.

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -85,7 +86,13 @@ func ReadNamed(name string) ([]byte, error) {
 
 // readAll is the content of a file up to [LargestFile].
 func readAll(file fs.File, name string) ([]byte, error) {
-	content, err := io.ReadAll(io.LimitReader(file, LargestFile+1))
+	size := int64(0)
+	if info, err := file.Stat(); err == nil {
+		size = min(max(info.Size(), 0), LargestFile)
+	}
+	b := bytes.NewBuffer(make([]byte, 0, size+bytes.MinRead))
+	_, err := b.ReadFrom(io.LimitReader(file, LargestFile+1))
+	content := b.Bytes()
 	if err == nil && len(content) > LargestFile {
 		err = &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("it has more than %d MiB", LargestFile>>20)}
 	}

@@ -12,7 +12,7 @@ package source
 import (
 	"bytes"
 	"path"
-	"sort"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -53,7 +53,7 @@ type File struct {
 	LineEnd  string
 	content  string // the bytes on disk; Text is a part of them unless they have a CR
 	lines    []int  // offset of the start of each line in Text
-	original []int  // offset of the start of each line on disk
+	original []int  // offset of the start of each line on disk; nil if the file has no CR
 	runes    []int  // number of code points before each step-th byte, for long lines
 	again    *again // nil while the text is here
 }
@@ -70,18 +70,18 @@ func NewFile(name string, content []byte) *File {
 		content = content[len(BOM):]
 		removed = len(BOM)
 	}
-	f.startLine(0, removed)
-	f.LineEnd = "\n"
+	f.LineEnd, f.Text = "\n", f.content[removed:]
 	if bytes.IndexByte(content, '\r') < 0 {
-		f.Text = f.content[removed:]
-		for i := range len(f.Text) {
-			if f.Text[i] == '\n' {
-				f.startLine(i+1, i+1+removed)
+		f.lines = make([]int, 1, strings.Count(f.Text, "\n")+1)
+		for line := range strings.Lines(f.Text) {
+			if line[len(line)-1] == '\n' {
+				f.lines = append(f.lines, f.lines[len(f.lines)-1]+len(line))
 			}
 		}
 		f.countRunes()
 		return f
 	}
+	f.startLine(0, removed)
 	var text strings.Builder
 	text.Grow(len(content))
 	for len(content) > 0 {
@@ -138,7 +138,8 @@ func Invalid(content []byte) int {
 
 // line is the index, from 0, of the line that holds offset.
 func (f *File) line(offset int) int {
-	return sort.Search(len(f.lines), func(i int) bool { return f.lines[i] > offset }) - 1
+	next, _ := slices.BinarySearch(f.lines, offset+1)
+	return next - 1
 }
 
 func (f *File) clamp(offset int) int { return max(0, min(offset, len(f.Text))) }
@@ -150,7 +151,7 @@ func (f *File) Position(offset int) Position {
 	offset = f.clamp(offset)
 	n := f.line(offset)
 	start := f.lines[n]
-	if offset-start <= step {
+	if offset-start <= step || f.runes == nil {
 		return Position{Line: n + 1, Column: utf8.RuneCountInString(f.Text[start:offset]) + 1}
 	}
 	return Position{Line: n + 1, Column: f.runesBefore(offset) - f.runesBefore(start) + 1}
@@ -176,7 +177,7 @@ func runeStarts(text string) int {
 func (f *File) countRunes() {
 	long := false
 	for i := range f.lines {
-		long = long || f.LineSpan(i+1).Len() > step
+		long = long || f.LineSpan(i+1).Len() > 4*step
 	}
 	if !long {
 		return
@@ -213,6 +214,9 @@ func (f *File) LineSpan(line int) Span {
 func (f *File) Original(offset int) int {
 	f = f.whole()
 	offset = f.clamp(offset)
+	if f.original == nil {
+		return offset + len(f.content) - len(f.Text) // the byte-order mark
+	}
 	n := f.line(offset)
 	return f.original[n] + offset - f.lines[n]
 }

@@ -3,10 +3,25 @@ package source
 import (
 	"fmt"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 // OneLine is a text with single spaces, however it is wrapped and indented.
-func OneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+func OneLine(text string) string {
+	space := true // the previous character is one
+	for _, r := range text {
+		if r == ' ' && space || r < ' ' || r >= utf8.RuneSelf && unicode.IsSpace(r) {
+			space = true
+			break
+		}
+		space = r == ' '
+	}
+	if !space {
+		return text // true of most texts
+	}
+	return strings.Join(strings.Fields(text), " ")
+}
 
 // Count is a number with its noun: "1 item", "12 items".
 func Count(n int, noun string) string {

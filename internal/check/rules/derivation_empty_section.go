@@ -54,5 +54,6 @@ func sectionIsEmpty(d *corpus.Document, i int) bool {
 		last++
 	}
 	start := min(d.File.LineSpan(last).End, end)
-	return strings.TrimSpace(htmlComment.ReplaceAllString(d.File.Slice(source.Span{Start: start, End: end}), "")) == ""
+	text := strings.TrimSpace(d.File.Slice(source.Span{Start: start, End: end}))
+	return text == "" || strings.HasPrefix(text, "<!--") && strings.TrimSpace(htmlComment.ReplaceAllString(text, "")) == ""
 }

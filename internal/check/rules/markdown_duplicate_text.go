@@ -34,9 +34,10 @@ func duplicateText(d *corpus.Document) []*diag.Diagnostic {
 	const aFewWords, manyWords = 8, 25 // fewer are a label, or repeated on purpose
 	file := d.File
 	var found []*diag.Diagnostic
-	last := map[string]int{} // the line at which a text occurred last
-	distance, end := 0, 0    // from the same text to the line above, and where the last duplicate ends
-	for _, number := range proseLines(d) {
+	lines := proseLines(d)
+	last := make(map[string]int, len(lines)) // the line at which a text occurred last
+	distance, end := 0, 0                    // from the same text to the line above, and where the last duplicate ends
+	for _, number := range lines {
 		line := file.LineSpan(number)
 		text := file.Slice(line)
 		first, seen := last[text]
@@ -77,12 +78,12 @@ func commonText(a, b string) string {
 
 // proseLines are the lines with prose, without those of tables and generated blocks.
 func proseLines(d *corpus.Document) []int {
-	var lines []int
+	lines := make([]int, 0, d.File.Lines())
 	for _, b := range d.Blocks {
 		if b.Generated || b.Kind == parse.CellBlock || b.Span.Len() == 0 {
 			continue
 		}
-		for line := d.File.Line(b.Span.Start); line <= d.File.Line(b.Span.End); line++ {
+		for line, last := d.File.Line(b.Span.Start), d.File.Line(b.Span.End); line <= last; line++ {
 			lines = append(lines, line)
 		}
 	}

@@ -101,5 +101,5 @@ func (b *rulebook) measure() {
 
 // titleKey is what two titles that differ in case or spacing have in common.
 func titleKey(title string) string {
-	return strings.ToLower(strings.Join(strings.Fields(title), " "))
+	return strings.ToLower(source.OneLine(title))
 }

@@ -27,7 +27,7 @@ type tableCell struct {
 	column *corpus.Column
 }
 
-func (c *tableCell) text() string { return strings.Join(strings.Fields(c.Prose.Text), " ") }
+func (c *tableCell) text() string { return source.OneLine(c.Prose.Text) }
 
 // place is the text of the cell, or the place for it.
 func (c *tableCell) place() source.Span {

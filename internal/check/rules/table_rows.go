@@ -19,7 +19,7 @@ func sameRow(file *source.File, a, b *parse.Row) bool {
 }
 
 // folded is text with single spaces and in lower case.
-func folded(text string) string { return strings.ToLower(strings.Join(strings.Fields(text), " ")) }
+func folded(text string) string { return strings.ToLower(source.OneLine(text)) }
 
 // removeRow is the edit that takes the line of a row out.
 func removeRow(file *source.File, row *parse.Row) diag.Edit {

@@ -7,6 +7,7 @@ import (
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // undefinedCore reports whether one of the cores is known not to exist.
@@ -19,7 +20,7 @@ func undefinedCore(d *corpus.Document, cores []*parse.Mention) bool {
 
 // fullName is "P4 Title".
 func fullName(p *corpus.Principle) string {
-	return p.ID() + strings.TrimRight(" "+strings.Join(strings.Fields(p.Title), " "), " ")
+	return p.ID() + strings.TrimRight(" "+source.OneLine(p.Title), " ")
 }
 
 // atTraceTable points at the header of a domain's trace table.

@@ -28,7 +28,7 @@ func coreNumberList(numbers []int) string {
 // cut behind a word where it is long.
 func inQuotes(text string) string {
 	const longest = 80 // runes; a message is read in one glance
-	text = strings.Join(strings.Fields(text), " ")
+	text = source.OneLine(text)
 	if utf8.RuneCountInString(text) > longest {
 		text = string([]rune(text)[:longest])
 		if i := strings.LastIndexByte(text, ' '); i > 0 {
