@@ -20,7 +20,7 @@ import (
 // inParts loads a corpus one domain at a time, as atelier does with a large one.
 func inParts(t *testing.T, fsys fs.FS, part func(*corpus.Corpus)) *corpus.Corpus {
 	t.Helper()
-	c, err := (&corpus.Loader{Part: part, Limit: 1, Backlinks: true}).Load(t.Context(), fsys, config.Default())
+	c, err := (&corpus.Loader{Part: part, Limit: 1, ForSite: true}).Load(t.Context(), fsys, config.Default())
 	if err != nil {
 		t.Fatal(err)
 	}

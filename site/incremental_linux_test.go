@@ -36,7 +36,7 @@ func TestIncremental(t *testing.T) {
 				edit := e.edit()
 				did[strings.SplitN(edit, " ", 2)[0]]++
 				got, gotErr := e.site(&loader)
-				want, wantErr := e.site(&corpus.Loader{Limit: 1, Backlinks: true})
+				want, wantErr := e.site(&corpus.Loader{Limit: 1, ForSite: true})
 				if fmt.Sprint(gotErr) != fmt.Sprint(wantErr) {
 					t.Fatalf("step %d (%s): the error is %v, from nothing %v", step, edit, gotErr, wantErr)
 				}

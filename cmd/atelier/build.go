@@ -62,8 +62,8 @@ func (a *app) build(ctx context.Context, b build) error {
 	a.publishes = true
 	heapGoal.Store(buildHeap)
 	in := check.Inspect(rules.All(), nil)
-	in.Unnamed = !a.hasBaseline()
-	o, err := a.openWith(ctx, &corpus.Loader{Part: in.Part, Limit: buildAtOnce, Backlinks: true})
+	in.Unnamed, in.CountInfos = !a.hasBaseline(), true
+	o, err := a.openWith(ctx, &corpus.Loader{Part: in.Part, Limit: buildAtOnce, ForSite: true})
 	if err != nil {
 		return err
 	}

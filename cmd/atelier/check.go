@@ -114,6 +114,7 @@ func (a *app) check(ctx context.Context, args []string, f checkFlags) error {
 	in.inspection = check.Inspect(in.all, nil)
 	in.inspection.Unnamed = f.baseline == "" && f.since == "" && !a.hasBaseline() &&
 		!slices.ContainsFunc(append(formatsOf(outputs), f.format), namesFindings)
+	in.inspection.CountInfos = len(outputs) == 0 && (f.format == "text" || f.format == "concise") && !f.showsInfos()
 	loader := new(corpus.Loader)
 	if !f.fix && !f.diff {
 		loader.Part, loader.Limit = in.inspection.Part, checkAtOnce
@@ -171,6 +172,9 @@ func (a *app) hasBaseline() bool {
 	_, err = os.Lstat(filepath.Join(dir, check.BaselineFile))
 	return err == nil
 }
+
+// showsInfos reports whether the formats for people print infos, instead of only counting them.
+func (f checkFlags) showsInfos() bool { return f.infos || f.failOn == "info" || len(f.selected) > 0 }
 
 // aboutTheSite are the rules that matter only if you build a site with atelier.
 var aboutTheSite = []string{"markdown/raw-html", "link/not-published", "site"}
@@ -298,7 +302,7 @@ func (in *inspection) deliver(fixed *check.Fixed) error {
 // write prints the findings and writes the files of --output.
 func (in *inspection) write(findings *report.Findings, outputs []outputFile) error {
 	prefix := in.opened.repositoryPrefix()
-	infos := in.flags.infos || in.flags.failOn == "info" || len(in.flags.selected) > 0
+	infos := in.flags.showsInfos()
 	stream, options := in.env.out, report.Options{Prefix: prefix, Infos: infos}
 	if in.flags.diff {
 		stream = in.env.err // stdout has the diff, which other programs read

@@ -19,7 +19,7 @@ const (
 
 // The heap sizes in bytes that commands try to stay below.
 const (
-	usualHeap = 160 << 20
+	usualHeap = 145 << 20
 	buildHeap = 480 << 20
 )
 

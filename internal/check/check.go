@@ -173,6 +173,9 @@ func Run(c *corpus.Corpus, rules []*Rule) []*diag.Diagnostic {
 type Inspection struct {
 	// Unnamed says that nobody needs the fingerprints of the findings.
 	Unnamed bool
+	// CountInfos says that nobody reads the infos. If they are also Unnamed, they lose their
+	// texts, which saves much memory in a large corpus.
+	CountInfos bool
 
 	rules     []*Rule
 	cancelled func() bool
@@ -226,9 +229,19 @@ func (in *Inspection) each(c *corpus.Corpus, rules []*Rule, pattern *Pass, funct
 		}
 		if !in.Unnamed {
 			setPassages(c, p.found)
+		} else if severity, _ := c.Config.SeverityOf(rule.Name); in.CountInfos && severity <= diag.Info {
+			dropInfoTexts(p.found)
 		}
 	})
 	for _, p := range passes {
 		in.found[p.rule], in.kept[p.rule] = append(in.found[p.rule], p.found...), p.kept
+	}
+}
+
+func dropInfoTexts(found []*diag.Diagnostic) {
+	for _, d := range found {
+		if d.Severity == diag.Info {
+			d.Message, d.Hint, d.Target = "", "", ""
+		}
 	}
 }

@@ -30,7 +30,7 @@ func (c *Corpus) indexPages() IndexPages {
 	violations, comparisons, code := 0, 0, 0
 	for _, d := range c.Documents {
 		counts := d.Counts()
-		violations, comparisons = violations+len(d.StatedViolations()), comparisons+counts.Comparisons
+		violations, comparisons = violations+counts.Stated, comparisons+counts.Comparisons
 		if d.Domain != nil {
 			code += counts.Code
 		}

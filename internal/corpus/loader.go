@@ -24,8 +24,8 @@ type Loader struct {
 	// Limit is the size in bytes of the largest corpus that stays in memory. A larger one is
 	// loaded in parts, and its documents are closed afterward. 0 means no limit.
 	Limit int64
-	// Backlinks makes closed documents keep their references to other documents and to ids.
-	Backlinks bool
+	// ForSite makes closed documents keep what pages show about them, such as their links.
+	ForSite bool
 
 	mu     sync.Mutex
 	parsed map[string]parsed

@@ -19,12 +19,14 @@ type outline struct {
 // close replaces what is known about an open document with its outline.
 func (c *Corpus) close(d *Document) {
 	if d.outline == nil {
-		o := d.Outline()
+		o := d.Outline(c.closed.forSite)
 		d.outline = &outline{parsed: o.Document, counts: d.Counts()}
-		d.outline.keepViolations(d)
-		if c.closed.backlinks {
+		if c.closed.forSite {
 			d.outline.keepBacklinks(d, o)
 		}
+	}
+	if c.closed.violations && d.outline.Violations == nil {
+		d.outline.keepViolations(d)
 	}
 	c.forget(d, d.outline.parsed)
 	d.resolved, d.SchemaTables, d.NearTables = d.outline.resolved, nil, nil
@@ -129,12 +131,17 @@ func (o *outline) keepBacklinks(d *Document, parsed parse.Outline) {
 func (r *Reference) detached() *Reference {
 	own := *r
 	own.Mention, own.Link, own.Claim, own.MissingIDs, own.Anchor, own.Suggestion = nil, nil, nil, nil, "", ""
-	own.Text, own.Path = strings.Clone(r.Text), strings.Clone(r.Path)
+	own.Text = strings.Clone(r.Text)
+	if r.Target == nil {
+		own.Path = strings.Clone(r.Path)
+	}
 	return &own
 }
 
 // Counts say what a document contains.
 type Counts struct {
+	// Rows is the number of rows in tables of violations, of which Stated aren't blank.
+	Rows, Stated int
 	// Code is the number of code blocks, of which Diagrams are diagrams.
 	Code, Diagrams int
 	// Comparisons is the number of tables that compare choices.
@@ -149,7 +156,7 @@ func (d *Document) Counts() Counts {
 	if d.outline != nil {
 		return d.outline.counts
 	}
-	n := Counts{Code: len(d.Fences)}
+	n := Counts{Rows: len(d.Violations), Stated: len(d.StatedViolations()), Code: len(d.Fences)}
 	for _, f := range d.Fences {
 		if f.Language == DiagramLanguage {
 			n.Diagrams++
@@ -165,8 +172,9 @@ func (d *Document) Counts() Counts {
 
 // closedFacts are what a corpus knows about the references of its closed documents.
 type closedFacts struct {
-	partSize  int64
-	backlinks bool
+	partSize   int64
+	forSite    bool
+	violations bool // closed documents keep them, for review items
 
 	unchecked    []string               // destinations that the configuration says not to check
 	files        []string               // linked files that aren't documents

@@ -39,15 +39,16 @@ func (c *Corpus) mayDefine(d *Document) bool {
 
 // partSize is the number of bytes of text at which a part is full. A part needs about ten
 // times as much memory.
-const partSize = 512 << 10
+const partSize = 256 << 10
 
 // inParts loads a corpus a few domains at a time, and what is outside of domains last.
 func (l *Loader) inParts(ctx context.Context, c *Corpus) error {
-	c.closed = &closedFacts{partSize: min(l.Limit, partSize), backlinks: l.Backlinks, unregistered: map[ReferenceKind]bool{}}
+	c.closed = &closedFacts{partSize: min(l.Limit, partSize), forSite: l.ForSite, unregistered: map[ReferenceKind]bool{}}
 	outside, err := c.defineClosed(ctx)
 	if err != nil {
 		return err
 	}
+	c.closed.violations = l.ForSite || len(c.tree.list(c.Config.Patterns())) > 0 || slices.ContainsFunc(outside, hasChecklist)
 	for _, domains := range c.Parts() {
 		docs := documentsOf(domains)
 		err := c.open(ctx, docs, func() error {
@@ -60,10 +61,32 @@ func (l *Loader) inParts(ctx context.Context, c *Corpus) error {
 			return err
 		}
 	}
+	if err := c.recallViolations(ctx); err != nil {
+		return err
+	}
 	c.resolve(outside)
 	c.linkAntiPatterns()
 	c.collect()
 	l.Part(c.part(outside, nil))
+	return nil
+}
+
+// hasChecklist reports whether a document has a generated block that is made from violations.
+func hasChecklist(d *Document) bool {
+	return slices.ContainsFunc(d.Generated, func(g *parse.Generated) bool { return strings.HasSuffix(g.Name, "checklist") })
+}
+
+// recallViolations reads the violations again if a checklist turned up inside a domain.
+func (c *Corpus) recallViolations(ctx context.Context) error {
+	if c.closed.violations || !slices.ContainsFunc(c.Documents, hasChecklist) {
+		return nil
+	}
+	c.closed.violations = true
+	for _, domains := range c.Parts() {
+		if err := c.open(ctx, documentsOf(domains), func() error { return nil }); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
@@ -77,7 +100,7 @@ func (c *Corpus) defineClosed(ctx context.Context) (outside []*Document, err err
 		case c.mayDefine(d):
 			c.parse(d)
 			paths[i] = d.paths()
-			c.forget(d, d.Outline().Document)
+			c.forget(d, d.Outline(false).Document)
 		case c.inCollection(d.Path):
 			d.Document = parse.Unseen(d.Path)
 		default:
@@ -193,7 +216,7 @@ func (c *Corpus) see(d *Document) {
 	}
 	d.seen.Do(func() {
 		d.Document = c.read(d.Path)
-		c.forget(d, d.Outline().Document)
+		c.forget(d, d.Outline(false).Document)
 	})
 }
 

@@ -58,7 +58,6 @@ type Reference struct {
 	Span    source.Span
 	Text    string
 	Status  Status
-	Fault   Fault
 	// Path is the path of the target as resolved; for a dangling reference
 	// the path looked for.
 	Path string
@@ -68,10 +67,6 @@ type Reference struct {
 	Asset  bool
 	// Withheld says why the site has no copy of the file that Path is, or "".
 	Withheld string
-	// Page says that a link names the published page of Target, and not its file.
-	Page bool
-	// Unsure says that the link may work on the site that publishes the tree.
-	Unsure bool
 	// Anchor is the fragment in the target, without "#".
 	Anchor      string
 	Principle   *Principle
@@ -89,7 +84,6 @@ type Reference struct {
 	// Claim is the title that a citation of a principle or core gives after
 	// its number, nil where what follows is a gloss or nothing.
 	Claim *Claim
-	Bare  bool
 	Role  Role
 	// Suggestion is the nearest thing that exists, or "".
 	Suggestion string
@@ -103,6 +97,13 @@ type Reference struct {
 	usesLabel, definesLabel bool
 	// afterPath says that it is a number directly after the path of its document.
 	afterPath bool
+
+	Fault Fault
+	// Page says that a link names the published page of Target, and not its file.
+	Page bool
+	// Unsure says that the link may work on the site that publishes the tree.
+	Unsure bool
+	Bare   bool
 }
 
 // A Role says where in its document a reference stands, and so what it is for.

@@ -88,7 +88,6 @@ type resolver struct {
 	nearest map[string]string         // what an id that is gone was meant to be
 	guesses guesses                   // comparisons left for that
 
-	made []Reference  // room for references, which are many and small
 	lost []*Reference // those to a path that is gone
 	// contributors is the list that the all-contributors bot writes. Its links "#code-name"
 	// only carry a tooltip, and lead nowhere.
@@ -133,7 +132,7 @@ func (r *resolver) document() {
 		d.byLink = make(map[*parse.Link]*Reference, n)
 	}
 	most := len(d.Mentions) + len(d.Links) + len(d.LinkDefs) + len(d.HTMLLinks)
-	r.made, d.References = make([]Reference, 0, most), make([]*Reference, 0, most)
+	d.References = make([]*Reference, 0, most)
 	for i, m := range d.Mentions {
 		ref := r.mention(m)
 		if ref == nil {
@@ -286,18 +285,6 @@ func (r *resolver) notCitation(m *parse.Mention) bool {
 	return false
 }
 
-// reference makes a reference.
-func (r *resolver) reference(kind ReferenceKind, status Status) *Reference {
-	if len(r.made) == cap(r.made) {
-		r.made = make([]Reference, 0, 8)
-	}
-	n := len(r.made)
-	r.made = r.made[:n+1]
-	ref := &r.made[n]
-	ref.Kind, ref.Status = kind, status
-	return ref
-}
-
 // strict says that a number is a citation, of something that there is or not: it
 // is followed by one of the titles, or stands where only a citation may stand, in
 // headings, headers, trace and violation cells, and lists of relationships. The
@@ -370,7 +357,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 	if r.notCitation(m) {
 		return nil
 	}
-	ref := r.reference(ToPrinciple, "")
+	ref := &Reference{Kind: ToPrinciple}
 	domain := r.d.Domain
 	if d := r.d.pathBefore(m); d != nil {
 		domain, ref.afterPath = cmp.Or(d.Domain, domain), true
@@ -414,7 +401,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 	if r.notCitation(m) || !r.c.HasCores {
 		return nil
 	}
-	ref := r.reference(ToCore, "")
+	ref := &Reference{Kind: ToCore}
 	if r.c.Core == nil {
 		ref.Status = Unregistered
 		return ref
@@ -432,7 +419,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 }
 
 func (r *resolver) slug(m *parse.Mention) *Reference {
-	ref := r.reference(ToAntiPattern, "")
+	ref := &Reference{Kind: ToAntiPattern}
 	if a := r.c.antiByID[m.Text]; a != nil {
 		ref.AntiPattern, ref.Status, ref.Target, ref.Path, ref.Anchor = a, Resolved, a.Document, a.Document.Path, a.ID
 		return ref

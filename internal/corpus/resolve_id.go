@@ -44,7 +44,7 @@ func (r *resolver) id(m *parse.Mention) *Reference {
 // registered is what a mention of register ids resolves to.
 func (r *resolver) registered(m *parse.Mention) *Reference {
 	c := r.c
-	ref := r.reference(ToID, Unregistered)
+	ref := &Reference{Kind: ToID, Status: Unregistered}
 	if _, ok := c.prefixes[m.Prefix]; !ok {
 		return ref
 	}

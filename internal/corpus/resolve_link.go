@@ -26,7 +26,7 @@ func (r *resolver) link(l *parse.Link) *Reference {
 
 // destination finds what a link leads to.
 func (r *resolver) destination(l *parse.Link) *Reference {
-	ref := r.reference(ToLink, "")
+	ref := &Reference{Kind: ToLink}
 	destination := l.Destination
 	switch {
 	case l.Kind == parse.AutoLink, external(destination):
@@ -151,7 +151,7 @@ func (r *resolver) linkTarget(ref *Reference, full string) {
 	}
 	ref.Path = full
 	if d := r.c.Document(full); d != nil {
-		ref.Target, ref.Status, ref.Domain = d, Resolved, d.Domain
+		ref.Target, ref.Path, ref.Status, ref.Domain = d, d.Path, Resolved, d.Domain
 		return
 	}
 	if d := r.c.domainPath[full]; d != nil {

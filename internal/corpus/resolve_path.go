@@ -18,7 +18,7 @@ func (r *resolver) path(m *parse.Mention) *Reference {
 	if !certain && !r.c.folders[root] || strings.Contains(m.Path, "/...") || strings.Contains(m.Path, "/…") {
 		return nil
 	}
-	ref := r.reference(ToDocument, "")
+	ref := &Reference{Kind: ToDocument}
 	if m.Fragment != "" {
 		ref.Anchor = m.Fragment
 	}
@@ -60,7 +60,7 @@ func (r *resolver) lookUp(ref *Reference, name string) {
 	}
 	for _, candidate := range candidates {
 		if d := r.c.Document(candidate); d != nil {
-			ref.Target, ref.Path, ref.Status = d, candidate, Resolved
+			ref.Target, ref.Path, ref.Status = d, d.Path, Resolved
 			if d.Domain != nil {
 				ref.Domain = d.Domain
 			}
@@ -217,7 +217,7 @@ func (r *resolver) bare(m *parse.Mention) *Reference {
 		}
 		name = dir + "/" + rest
 	}
-	ref := r.reference(ToDocument, "")
+	ref := &Reference{Kind: ToDocument}
 	ref.Bare = true
 	r.lookUp(ref, name)
 	ref.Fault = NoFault
@@ -230,7 +230,7 @@ func (r *resolver) barePattern(m *parse.Mention) *Reference {
 	if dir == "" {
 		return nil
 	}
-	ref := r.reference(ToPattern, Dangling)
+	ref := &Reference{Kind: ToPattern, Status: Dangling}
 	ref.Bare, ref.Path = true, path.Join(dir, "patterns.md")
 	if r.c.Manifest.Plans(ref.Path) {
 		ref.Status = Planned

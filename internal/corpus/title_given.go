@@ -160,3 +160,10 @@ func TitleAfter(m *parse.Mention, known func(text string) bool) *Claim {
 	}
 	return newClaim(m, start, best, 0)
 }
+
+// WordAfter returns the word with which a title after a number would start.
+func WordAfter(m *parse.Mention) string {
+	text, _, _ := following(m)
+	word, _, _ := strings.Cut(text, " ")
+	return word
+}

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"atelier/internal/source"
 )
@@ -40,8 +41,7 @@ func ParseSeverity(name string) (Severity, bool) {
 // A Diagnostic is one finding: what is wrong, where, and what to do.
 type Diagnostic struct {
 	// Rule is the name of the rule that found it, such as "link/dangling".
-	Rule     string
-	Severity Severity
+	Rule string
 	// Message says what is wrong, in one line.
 	Message string
 	// Hint says what to do, in one line; it may be empty.
@@ -60,11 +60,13 @@ type Diagnostic struct {
 	// Group, if it is set, joins this finding to others of its rule: one mistake
 	// that shows at several places. Output has one finding per group.
 	Group string
-	// Tier is that of the rule, unless the finding says otherwise.
-	Tier Tier
 	// Paths are files and folders that the finding is about as a whole, such as a file that
 	// doesn't exist, or a document in which something is missing.
 	Paths []string
+
+	Severity Severity
+	// Tier is that of the rule, unless the finding says otherwise.
+	Tier Tier
 }
 
 // Related is another place a diagnostic is about: the other end of a
@@ -141,17 +143,14 @@ func (d *Diagnostic) Position() source.Position { return d.File.Position(d.Span.
 // every output. Those of one group at one place keep their order.
 func Sort(ds []*Diagnostic) {
 	slices.SortStableFunc(ds, func(a, b *Diagnostic) int {
-		message := cmp.Compare(a.Message, b.Message)
-		if a.Group != "" && a.Group == b.Group {
-			message = 0
+		if order := cmp.Or(strings.Compare(a.File.Path, b.File.Path), a.Span.Start-b.Span.Start); order != 0 {
+			return order
 		}
-		return cmp.Or(
-			cmp.Compare(a.File.Path, b.File.Path),
-			cmp.Compare(a.Span.Start, b.Span.Start),
-			cmp.Compare(a.Rule, b.Rule),
-			cmp.Compare(a.Span.End, b.Span.End),
-			message,
-		)
+		order := cmp.Or(strings.Compare(a.Rule, b.Rule), a.Span.End-b.Span.End)
+		if a.Group != "" && a.Group == b.Group {
+			return order
+		}
+		return cmp.Or(order, strings.Compare(a.Message, b.Message))
 	})
 }
 

@@ -172,9 +172,9 @@ func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 		}
 		rows, written := 0, 0
 		for _, doc := range d.Documents {
-			stated := len(doc.StatedViolations())
+			stated := doc.Counts().Stated
 			rows += stated
-			if stated > 0 || len(doc.Violations) == 0 { // atelier new leaves all rows blank
+			if stated > 0 || doc.Counts().Rows == 0 { // atelier new leaves all rows blank
 				written++
 			}
 		}

@@ -33,6 +33,9 @@ func Slug(text string) string {
 // Anchors are the ids of one page. The checker and the site share them, so a fragment that
 // passes the check works on the page.
 type Anchors struct {
+	// Repeats says that a heading wanted an id that was taken.
+	Repeats bool
+
 	ids    []string
 	places []source.Span
 	sorted []int32 // indexes of ids, by their lowercase form and then by the id itself
@@ -47,6 +50,7 @@ func (a *Anchors) heading(text string, at source.Span) string {
 	slug := cmp.Or(Slug(text), "section")
 	id := slug
 	for !a.add(id, at) {
+		a.Repeats = true
 		a.taken[slug]++
 		id = slug + "-" + strconv.Itoa(a.taken[slug])
 	}

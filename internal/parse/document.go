@@ -154,7 +154,6 @@ const (
 
 // A Block is a run of prose: a paragraph, a heading or a table cell.
 type Block struct {
-	Kind    BlockKind
 	Prose   *Prose
 	Span    source.Span
 	Section *Section // the innermost heading above, or nil
@@ -163,14 +162,16 @@ type Block struct {
 	Table   *Table   // the table of a cell
 	Row     int      // row of a cell; -1 is the header
 	Column  int
+
+	quoteID  int
+	Mentions []*Mention
+
+	Kind BlockKind
 	// Generated says that the block stands between markers.
 	Generated bool
 	// Header says that the block is part of the derivation header, and Relation
 	// that it is an entry of the relationship list.
 	Header, Relation bool
-
-	quoteID  int
-	Mentions []*Mention
 }
 
 // A Table is a GFM table.

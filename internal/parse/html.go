@@ -127,9 +127,10 @@ func EndsBefore(element, next string) bool {
 // lists at the start of its lines are no part of segments.
 func (c *collector) readHTML(n ast.Node, segments []text.Segment) {
 	var raw strings.Builder
-	var lines []piece
+	type line struct{ joined, source int }
+	var lines []line
 	for _, s := range segments {
-		lines = append(lines, piece{joined: raw.Len(), source: s.Start})
+		lines = append(lines, line{joined: raw.Len(), source: s.Start})
 		raw.Write(s.Value(c.src))
 	}
 	place := func(at int) int {

@@ -102,7 +102,7 @@ func TestLooseLinksLinear(t *testing.T) {
 	for _, unit := range []string{"[a ", "] ", "[a](", "[a][", "`x` [a", "x://[a][b "} {
 		corpustest.Linear(t, 25_000, func(size int) {
 			prose := &Prose{Text: strings.Repeat(unit, size)}
-			prose.pieces = []piece{{length: len(prose.Text), sourceLength: len(prose.Text)}}
+			prose.pieces = []piece{{length: int32(len(prose.Text)), sourceLength: int32(len(prose.Text))}}
 			b := &Block{Prose: prose}
 			b.LooseLinks(&source.File{Text: prose.Text})
 		})

@@ -46,7 +46,6 @@ const (
 
 // A Mention is a piece of prose that may name something defined elsewhere.
 type Mention struct {
-	Kind  MentionKind
 	Block *Block
 	// Index is its place in the mentions of its document, where it is one of
 	// them.
@@ -59,9 +58,6 @@ type Mention struct {
 	// Number is that of a principle, core, pattern or id; RangeEnd that of
 	// the last id of a range, or 0.
 	Number, RangeEnd int
-	// Excess says that the ranges before it name all the ids that those of a document
-	// can name.
-	Excess bool
 	// Prefix is the prefix of an id.
 	Prefix string
 	// Path is the path of a path mention without a principle part and
@@ -74,12 +70,6 @@ type Mention struct {
 	// Pattern and Section are the qualifiers after a path, or nil.
 	Pattern *Qualifier
 	Section *Qualifier
-	// InCode says that it stands in a code span.
-	InCode bool
-	// Definition says that this mention is the heading that defines it.
-	Definition bool
-	// Phase says whether a principle mention is a phase.
-	Phase PhaseCue
 	// NextID is the prefix of the id that follows, with BeforeID.
 	NextID string
 	// Domain is the word before, which may name a domain ("messaging P3").
@@ -92,6 +82,17 @@ type Mention struct {
 	// Range says that this mention and the one before bound a range, as in
 	// "C1–C8".
 	Range bool
+
+	// Excess says that the ranges before it name all the ids that those of a document
+	// can name.
+	Excess bool
+	// InCode says that it stands in a code span.
+	InCode bool
+	// Definition says that this mention is the heading that defines it.
+	Definition bool
+	// Phase says whether a principle mention is a phase.
+	Phase PhaseCue
+	Kind  MentionKind
 }
 
 // MaxRange bounds the ids that one range names. A wider one is a slip: no

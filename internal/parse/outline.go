@@ -41,16 +41,22 @@ type Outline struct {
 	blocks   map[*Block]*Block
 }
 
-// Outline returns the outline of the document.
-func (d *Document) Outline() Outline {
-	o := Outline{sections: make(map[*Section]*Section, len(d.Sections)), blocks: map[*Block]*Block{}}
+// Outline returns the outline of the document. Unless it is for the site, it has only the
+// sections that say more than the anchors and the title do.
+func (d *Document) Outline(forSite bool) Outline {
+	o := Outline{sections: map[*Section]*Section{}, blocks: map[*Block]*Block{}}
 	o.Document = &Document{
 		File: d.File, body: -1, Front: d.Front, Anchors: d.Anchors, Problems: d.Problems, hides: d.HidesText(),
-		Title: strings.Clone(d.Title), TitleSpan: d.TitleSpan, Lead: strings.Clone(d.Lead[:min(len(d.Lead), longestLead)]),
+		Title: strings.Clone(d.Title), TitleSpan: d.TitleSpan,
 		Principles: o.definitions(d.Principles), Cores: o.definitions(d.Cores), Patterns: o.definitions(d.Patterns),
 	}
+	if forSite {
+		o.Lead = strings.Clone(d.Lead[:min(len(d.Lead), longestLead)])
+	}
 	for _, s := range d.Sections {
-		o.Sections = append(o.Sections, o.Section(s))
+		if forSite || d.Anchors.Repeats || s.Number > 0 || s.Attribute() != "" || s.Level == 1 && s.Text != d.Title {
+			o.Sections = append(o.Sections, o.Section(s))
+		}
 	}
 	for _, t := range d.RawHTML {
 		if t.Tag == "h1" { // it can be the title

@@ -10,6 +10,7 @@ import (
 	extast "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
 
 	"atelier/internal/diag"
 	"atelier/internal/source"
@@ -69,7 +70,7 @@ func File(file *source.File, prefixes ...string) *Document {
 		return d
 	}
 	body := d.readFrontMatter()
-	src := []byte(file.Text)
+	src := util.StringToReadOnlyBytes(file.Text)
 	tree, spent := parseTree(src, body)
 	if d.tooCostly(spent) {
 		return d
@@ -100,7 +101,7 @@ func (d *Document) Tree() ast.Node {
 	if d.body < 0 {
 		return ast.NewDocument()
 	}
-	tree, _ := parseTree([]byte(d.File.Text), d.body)
+	tree, _ := parseTree(util.StringToReadOnlyBytes(d.File.Text), d.body)
 	return tree
 }
 
@@ -140,6 +141,7 @@ type collector struct {
 	defs     map[string]*Link
 	block    *Block  // the block whose inlines are being walked
 	pieces   []piece // a buffer for the block that is being read
+	breaks   []int   // the spaces in its text that are no-break spaces or tags such as <br>
 	tagsIn   map[ast.Node][]*RawHTML
 }
 
@@ -239,7 +241,7 @@ func (c *collector) heading(n *ast.Heading, ctx context) {
 		start = span.Start
 	}
 	s.Body.Start = c.doc.File.LineSpan(c.doc.File.Line(start)).Start
-	s.Anchor = c.doc.Anchors.heading(s.Block.Prose.anchorText(), span)
+	s.Anchor = c.doc.Anchors.heading(s.Block.Prose.anchorText(c.breaks), span)
 	if s.Title = s.Text; s.Title == "" {
 		s.Title = imageTitle(n, c.doc.File.Text)
 	}
@@ -279,7 +281,7 @@ func (c *collector) fence(n *ast.FencedCodeBlock) {
 	f.Marks = fenceMarks(c.doc.File.Text[f.Span.Start:])
 	for i := range n.Lines().Len() {
 		line := n.Lines().At(i)
-		if text := strings.TrimRight(string(line.Value(c.src)), " \n"); startsFence(text, f.Marks) {
+		if text := strings.TrimRight(util.BytesToReadOnlyString(line.Value(c.src)), " \n"); startsFence(text, f.Marks) {
 			f.Inner = source.Span{Start: line.Stop - len(strings.TrimLeft(string(line.Value(c.src)), " ")), End: line.Start + len(text)}
 			break
 		}

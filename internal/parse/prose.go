@@ -3,7 +3,7 @@ package parse
 import (
 	"sort"
 	"strings"
-	"sync"
+	"sync/atomic"
 
 	"github.com/yuin/goldmark/ast"
 
@@ -21,10 +21,8 @@ type Prose struct {
 	code    []Range  // the code spans of Inlines
 	links   []Inline // its links
 	pieces  []piece
-	breaks  []int // the spaces in Text that are tags such as <br> or no-break spaces in the source
 
-	once      sync.Once
-	sentences []Range
+	sentences atomic.Pointer[[]Range]
 }
 
 // A Range is a range of a block's joined text.
@@ -53,9 +51,13 @@ type Inline struct {
 // piece maps a run of joined text onto the source. Where the two lengths differ
 // (an entity, a resolved line break) the run stands for the source as a whole.
 type piece struct {
-	joined, source int
-	length         int // in the joined text
-	sourceLength   int
+	joined, source int32
+	length         int32 // in the joined text
+	sourceLength   int32
+}
+
+func newPiece(joined, length int, at source.Span) piece {
+	return piece{int32(joined), int32(at.Start), int32(length), int32(at.Len())}
 }
 
 // joins reports whether another piece goes on with this one, byte by byte.
@@ -68,22 +70,22 @@ func (p *Prose) Span(start, end int) source.Span {
 	if len(p.pieces) == 0 {
 		return source.Span{}
 	}
+	at := int(p.sourceStart(int32(start)))
 	if end <= start {
-		at := p.sourceStart(start)
 		return source.Span{Start: at, End: at}
 	}
-	return source.Span{Start: p.sourceStart(start), End: p.sourceEnd(end)}
+	return source.Span{Start: at, End: int(p.sourceEnd(int32(end)))}
 }
 
 // anchorText is the text that GitHub makes the anchor of a heading from: a no-break
 // space, or a tag that breaks the line, is no space there.
-func (p *Prose) anchorText() string {
-	if len(p.breaks) == 0 {
+func (p *Prose) anchorText(breaks []int) string {
+	if len(breaks) == 0 {
 		return p.Text
 	}
 	var b strings.Builder
 	start := 0
-	for _, at := range p.breaks {
+	for _, at := range breaks {
 		if at < len(p.Text) {
 			b.WriteString(p.Text[start:at])
 			start = at + 1
@@ -131,12 +133,12 @@ func imageTitle(heading ast.Node, src string) string {
 	return title
 }
 
-func (p *Prose) find(offset int) piece {
+func (p *Prose) find(offset int32) piece {
 	i := sort.Search(len(p.pieces), func(i int) bool { return p.pieces[i].joined > offset }) - 1
 	return p.pieces[max(i, 0)]
 }
 
-func (p *Prose) sourceStart(offset int) int {
+func (p *Prose) sourceStart(offset int32) int32 {
 	c := p.find(offset)
 	if c.length == c.sourceLength {
 		return c.source + min(offset-c.joined, c.length)
@@ -147,7 +149,7 @@ func (p *Prose) sourceStart(offset int) int {
 	return c.source
 }
 
-func (p *Prose) sourceEnd(end int) int {
+func (p *Prose) sourceEnd(end int32) int32 {
 	c := p.find(end - 1)
 	if c.length == c.sourceLength {
 		return c.source + end - c.joined
@@ -189,6 +191,6 @@ func (c *collector) plainProse(block ast.Node) *Prose {
 	}
 	return &Prose{
 		Text:   strings.TrimRight(run, " \n"),
-		pieces: []piece{{source: text.Segment.Start, length: len(run), sourceLength: len(run)}},
+		pieces: []piece{newPiece(0, len(run), source.Span{Start: text.Segment.Start, End: text.Segment.Stop})},
 	}
 }

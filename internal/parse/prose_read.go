@@ -33,6 +33,7 @@ type proseBuilder struct {
 // readProse joins the inline children of a block, and records the links and the
 // raw HTML among them.
 func (c *collector) readProse(block ast.Node) *Prose {
+	c.breaks = c.breaks[:0]
 	if p := c.plainProse(block); p != nil {
 		return p
 	}
@@ -85,7 +86,7 @@ func (b *proseBuilder) inline(n ast.Node) {
 		// A comment or tag within a line is no text, but some tags break the line.
 		if pieces := b.c.doc.HTML(n); len(pieces) > 0 && pieces[0].Tag != nil && pieces[0].Tag.IsBlock() && b.out.Len() > 0 {
 			if b.flush(" "); b.last != ' ' {
-				b.prose.breaks = append(b.prose.breaks, b.out.Len())
+				b.c.breaks = append(b.c.breaks, b.out.Len())
 				b.append(" ", pieces[0].Tag.Span)
 			}
 		}
@@ -227,7 +228,7 @@ func (b *proseBuilder) write(value string, at source.Span) {
 const noBreakSpace = "\u00a0"
 
 func (b *proseBuilder) noBreak(at source.Span) {
-	b.prose.breaks = append(b.prose.breaks, b.out.Len())
+	b.c.breaks = append(b.c.breaks, b.out.Len())
 	b.append(" ", at)
 }
 
@@ -237,9 +238,10 @@ func (b *proseBuilder) append(value string, at source.Span) {
 	}
 	if at == (source.Span{}) && len(b.prose.pieces) > 0 {
 		last := b.prose.pieces[len(b.prose.pieces)-1]
-		at = source.Span{Start: last.source + last.sourceLength, End: last.source + last.sourceLength}
+		at.Start = int(last.source + last.sourceLength)
+		at.End = at.Start
 	}
-	next := piece{joined: b.out.Len(), source: at.Start, length: len(value), sourceLength: at.Len()}
+	next := newPiece(b.out.Len(), len(value), at)
 	if n := len(b.prose.pieces); n > 0 && b.prose.pieces[n-1].joins(next) {
 		b.prose.pieces[n-1].length += next.length
 		b.prose.pieces[n-1].sourceLength += next.length
@@ -259,7 +261,7 @@ func (b *proseBuilder) append(value string, at source.Span) {
 
 func (b *proseBuilder) lineBreak(at int, inCode bool) {
 	b.flush("")
-	if n := len(b.prose.breaks); n > 0 && b.prose.breaks[n-1] == b.out.Len()-1 {
+	if n := len(b.c.breaks); n > 0 && b.c.breaks[n-1] == b.out.Len()-1 {
 		return // a tag has ended the line
 	}
 	b.pending = true

@@ -9,8 +9,10 @@ import (
 
 // Sentences are the sentences of the prose, found when they are first asked for.
 func (p *Prose) Sentences() []Range {
-	p.once.Do(func() { p.sentences = Sentences(p.Text, p.code) })
-	return p.sentences
+	if p.sentences.Load() == nil {
+		p.sentences.Store(new(Sentences(p.Text, p.code)))
+	}
+	return *p.sentences.Load()
 }
 
 // Sentence is the sentence that a joined offset stands in.

@@ -42,18 +42,13 @@ var markdownDuplicateHeading = &check.Rule{
 	},
 }
 
-// headingCitations are the references to headings, by the document that has the heading.
+// headingCitations returns the references to headings that may exist twice, by the document
+// that has the heading.
 func headingCitations(c *corpus.Corpus) map[*corpus.Document][]*corpus.Reference {
 	out := map[*corpus.Document][]*corpus.Reference{}
 	for _, ref := range c.References {
-		if ref.Anchor == "" || ref.Target == nil || out[ref.Target] != nil {
-			continue
-		}
-		out[ref.Target] = []*corpus.Reference{}
-		for _, to := range c.ReferencesTo(ref.Target) {
-			if to.Anchor != "" {
-				out[ref.Target] = append(out[ref.Target], to)
-			}
+		if d := ref.Target; d != nil && out[d] == nil && (ref.Kind == corpus.ToSection || d.Anchors.Repeats) {
+			out[d] = c.ReferencesTo(d)
 		}
 	}
 	return out
@@ -62,13 +57,7 @@ func headingCitations(c *corpus.Corpus) map[*corpus.Document][]*corpus.Reference
 // headingKey is what makes two headings equal, "" for one that is like no other.
 type headingKey func(*parse.Section) string
 
-// slugOf returns the anchor of a heading without the number that makes it unique.
-func slugOf(s *parse.Section) string {
-	if last := s.Anchor[len(s.Anchor)-1]; s.Anchor == "section" || '0' <= last && last <= '9' {
-		return parse.Slug(s.Text)
-	}
-	return s.Anchor
-}
+func slugOf(s *parse.Section) string { return parse.Slug(s.Text) }
 
 // numberOf is the number and level of a heading such as "## 4. Title".
 func numberOf(s *parse.Section) string {

@@ -17,8 +17,10 @@ var markdownDuplicateText = &check.Rule{
 	Guess:    true,
 	Summary:  "a document has the same text twice",
 	Part: func(p *check.Pass) {
+		last := map[string]int{}
 		for _, d := range p.Corpus.Documents {
-			for _, found := range duplicateText(d) {
+			clear(last)
+			for _, found := range duplicateText(d, last) {
 				if d.Domain != nil {
 					found.Severity = diag.Error // principles and rows may occur twice as well
 				}
@@ -30,14 +32,13 @@ var markdownDuplicateText = &check.Rule{
 
 // duplicateText finds text that occurs twice: a line, a paragraph, or several sections. The
 // second one directly follows the first. In a domain, longer text isn't repeated at all.
-func duplicateText(d *corpus.Document) []*diag.Diagnostic {
+// In last, it notes the line where each text was seen last.
+func duplicateText(d *corpus.Document, last map[string]int) []*diag.Diagnostic {
 	const aFewWords, manyWords = 8, 25 // fewer are a label, or repeated on purpose
 	file := d.File
 	var found []*diag.Diagnostic
-	lines := proseLines(d)
-	last := make(map[string]int, len(lines)) // the line at which a text occurred last
-	distance, end := 0, 0                    // from the same text to the line above, and where the last duplicate ends
-	for _, number := range lines {
+	distance, end := 0, 0 // from the same text to the line above, and where the last duplicate ends
+	for _, number := range proseLines(d) {
 		line := file.LineSpan(number)
 		text := file.Slice(line)
 		first, seen := last[text]

@@ -29,14 +29,16 @@ func readTitles(c *corpus.Corpus) *titles {
 }
 
 // principleTitles are the principles of all domains by title, without titles of one word.
+// The first word of each title is a key too, without a principle.
 type principleTitles map[string]*corpus.Principle
 
 func readPrincipleTitles(c *corpus.Corpus) principleTitles {
 	out := principleTitles{}
 	for _, d := range c.Domains {
 		for _, p := range d.Principles {
-			if out[p.Title] == nil && strings.Contains(p.Title, " ") {
-				out[strings.Clone(p.Title)] = p
+			title := strings.Clone(p.Title)
+			if first, _, several := strings.Cut(title, " "); several && out[title] == nil {
+				out[title], out[first] = p, nil
 			}
 		}
 	}
@@ -172,8 +174,10 @@ func (b *titleBook) wrong(def *parse.Definition, refs []*corpus.Reference) (out 
 	}
 	for _, ref := range prose {
 		claim := ref.Claim
-		if longer := corpus.TitleAfter(ref.Mention, known); longer != nil && (claim == nil || len(longer.Text) > len(claim.Text)) {
-			claim = longer
+		if _, possible := b.principles[corpus.WordAfter(ref.Mention)]; possible || len(stale) > 0 {
+			if longer := corpus.TitleAfter(ref.Mention, known); longer != nil && (claim == nil || len(longer.Text) > len(claim.Text)) {
+				claim = longer
+			}
 		}
 		if claim != nil {
 			read(ref, claim)
