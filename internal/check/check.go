@@ -99,9 +99,14 @@ func (p *Pass) Ran(name string) bool {
 // Silences reports, to a late rule, whether a comment silenced any finding.
 func (p *Pass) Silences(ig *parse.Ignore) bool { return p.used[ig] }
 
-// Report adds a finding. Its rule is filled in, and its severity where it has
-// none.
+// Name returns the name of the rule.
+func (p *Pass) Name() string { return p.rule.Name }
+
+// Report adds a finding, and fills in its rule and its default severity. It ignores nil.
 func (p *Pass) Report(d *diag.Diagnostic) {
+	if d == nil {
+		return
+	}
 	d.Rule = p.rule.Name
 	if d.Severity == diag.Off {
 		d.Severity = p.rule.Severity
@@ -130,14 +135,15 @@ func (p *Pass) doubts(d *diag.Diagnostic) bool {
 	return p.rule.Guess || ofTests.MatchString(d.File.Path) || p.Corpus.ByMkDocs && (p.rule.Syntax || p.rule.Group() == "markdown")
 }
 
-// Forward reports the problems of reading files that carry this rule's name.
-func (p *Pass) Forward() {
+// Forward reports this rule's problems from reading the files. It returns the findings so far.
+func (p *Pass) Forward() []*diag.Diagnostic {
 	for _, problem := range p.Corpus.Problems() {
 		if problem.Rule == p.rule.Name {
 			d := *problem
 			p.Report(&d)
 		}
 	}
+	return p.found
 }
 
 // Keep saves what a rule has learned from a document until the rule looks at the whole corpus.

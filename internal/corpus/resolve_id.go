@@ -220,10 +220,7 @@ func JoinIDs(ids []string) string {
 		}
 		i = end + 1
 	}
-	if len(runs) < 2 {
-		return strings.Join(runs, "")
-	}
-	return strings.Join(runs[:len(runs)-1], ", ") + " and " + runs[len(runs)-1]
+	return source.List(runs, "and")
 }
 
 func follows(a, b string) bool {

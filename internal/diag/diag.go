@@ -114,7 +114,12 @@ func (d *Diagnostic) Help(format string, args ...any) *Diagnostic {
 
 // See adds a related place.
 func (d *Diagnostic) See(file *source.File, span source.Span, message string) *Diagnostic {
-	d.Related = append(d.Related, Related{File: file, Span: span, Message: message})
+	return d.With(Related{File: file, Span: span, Message: message})
+}
+
+// With adds related places.
+func (d *Diagnostic) With(related ...Related) *Diagnostic {
+	d.Related = append(d.Related, related...)
 	return d
 }
 
@@ -130,9 +135,28 @@ func (d *Diagnostic) Suggest(title string, span source.Span, text string) *Diagn
 	return d
 }
 
-// Correct is like Suggest, for a safe fix.
+// SafeIf says whether the suggested fix is safe.
+func (d *Diagnostic) SafeIf(certain bool) *Diagnostic {
+	d.Fix.Safe = certain
+	return d
+}
+
+// Correct is like Suggest, for a fix that is always safe.
 func (d *Diagnostic) Correct(title string, span source.Span, text string) *Diagnostic {
-	d.Suggest(title, span, text).Fix.Safe = true
+	return d.Suggest(title, span, text).SafeIf(true)
+}
+
+// DidYouMean proposes a replacement for the finding's span, in the message and as a fix.
+func (d *Diagnostic) DidYouMean(right string) *Diagnostic {
+	d.Message += "; did you mean “" + right + "”?"
+	return d.Suggest("change it to “"+right+"”", d.Span, right)
+}
+
+// InfoIf lowers the severity to Info if the finding may be harmless.
+func (d *Diagnostic) InfoIf(harmless bool) *Diagnostic {
+	if harmless {
+		d.Severity = Info
+	}
 	return d
 }
 

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -33,8 +32,7 @@ var antiPatternBreachMismatch = &check.Rule{
 	},
 }
 
-// A breach is what a text says about anti-patterns: the principles that it cites after
-// the first one, and where.
+// A breach is the anti-patterns in a text, and the principles that the text cites after them.
 type breach struct {
 	patterns []*corpus.AntiPattern
 	cited    []*parse.Mention
@@ -71,7 +69,7 @@ func breachesInRows(p *check.Pass, d *corpus.Document, done map[*parse.Block]boo
 		for _, m := range v.Principles {
 			b.add(d, m)
 		}
-		found := breachMismatch(p.Corpus, d, b)
+		found := breachMismatch(d, b)
 		if found == nil {
 			continue
 		}
@@ -100,9 +98,7 @@ func breachesInProse(p *check.Pass, d *corpus.Document, block *parse.Block) {
 			b.cited, b.this = nil, principleAround(d, block)
 			b.span = block.Prose.Span(s.Start+i, s.Start+i+len("this rule"))
 		}
-		if found := breachMismatch(p.Corpus, d, b); found != nil {
-			p.Report(found)
-		}
+		p.Report(breachMismatch(d, b))
 	}
 }
 
@@ -124,11 +120,10 @@ func principleAround(d *corpus.Document, b *parse.Block) *corpus.Principle {
 	return d.Domain.Principles[i]
 }
 
-// breachMismatch is the finding of a text that cites principles, but none that the register
-// names for one of its anti-patterns, or nil.
-func breachMismatch(c *corpus.Corpus, d *corpus.Document, b breach) *diag.Diagnostic {
+// breachMismatch returns a finding if none of the cited principles is registered for the
+// anti-patterns.
+func breachMismatch(d *corpus.Document, b breach) *diag.Diagnostic {
 	var said, registered []*corpus.Principle
-	found := &diag.Diagnostic{File: d.File, Span: b.span, Hint: "correct the document or the register"}
 	for _, m := range b.cited {
 		for _, p := range principlesAt(d, m) {
 			if !slices.Contains(said, p) {
@@ -150,21 +145,17 @@ func breachMismatch(c *corpus.Corpus, d *corpus.Document, b breach) *diag.Diagno
 		return nil
 	}
 	a := b.patterns[0]
-	found.Target = a.ID
-	found.Message = fmt.Sprintf("here “%s” breaches %s, but in the register it breaches %s", a.ID, principleNames(d, said), principleNames(d, registered))
-	found.Related = []diag.Related{{File: a.Document.File, Span: a.Span, Message: "the row of the register"}}
-	return found
+	return diag.At(d.File, b.span, a.ID).
+		Say("this text says that “%s” breaches %s, but the register says %s", a.ID, principleNames(d, said), principleNames(d, registered)).
+		Help("correct the document or the register").See(a.Document.File, a.Span, "its row in the register")
 }
 
-// principleNames lists principles as a document of their domain does, and with the
-// domain elsewhere.
+// principleNames lists principles, with the domain's name unless it is the document's domain.
 func principleNames(d *corpus.Document, principles []*corpus.Principle) string {
-	out := make([]string, len(principles))
-	for i, p := range principles {
-		out[i] = p.Name()
+	return source.List(source.Map(principles, func(p *corpus.Principle) string {
 		if p.Domain == d.Domain {
-			out[i] = p.ID()
+			return p.ID()
 		}
-	}
-	return strings.Join(out, ", ")
+		return p.Name()
+	}), "and")
 }

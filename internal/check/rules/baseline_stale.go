@@ -10,7 +10,7 @@ import (
 var baselineStale = &check.Rule{
 	Name:     "baseline/stale",
 	Severity: diag.Warning,
-	Summary:  "the baseline contains a finding that is fixed",
+	Summary:  "the baseline contains a finding that has been fixed",
 	Last:     true,
 	Run: func(p *check.Pass) {
 		if p.Baseline == nil {
@@ -20,10 +20,10 @@ var baselineStale = &check.Rule{
 		for i, e := range entries {
 			rule, message := check.Current(e.Rule)
 			if !p.Ran(rule) && p.Known(rule) {
-				continue // the rule did not run, so its findings could not be there
+				continue // the rule didn't run
 			}
 			if rule != "" {
-				message = fmt.Sprintf("the baseline contains a finding of %s in %s that is fixed: %s", rule, e.Path, e.Message)
+				message = fmt.Sprintf("this %s finding in %s has been fixed, but is still in the baseline: %s", rule, e.Path, e.Message)
 			}
 			p.Report(&diag.Diagnostic{File: p.Baseline.File, Span: spans[i], Target: e.Fingerprint, Message: message, Hint: "run atelier baseline prune"})
 		}

@@ -9,7 +9,7 @@ import (
 var coreTitleMismatch = &check.Rule{
 	Name:     "core/title-mismatch",
 	Severity: diag.Error,
-	Summary:  "a core principle has another title than the text says",
+	Summary:  "a core principle is cited with the wrong title",
 	Run:      judgeTypos,
 	Part: func(p *check.Pass) {
 		if p.Corpus.Core == nil {

@@ -8,14 +8,10 @@ import (
 var generatedMarkers = &check.Rule{
 	Name:     "generated/markers",
 	Severity: diag.Error,
-	Summary:  "the markers of generated blocks are unpaired, nested, or name a block twice",
+	Summary:  "a marker of a generated block is unpaired, nested, or repeated",
 	Run: func(p *check.Pass) {
-		for _, problem := range p.Corpus.Problems() {
-			if problem.Rule == "generated/markers" {
-				d := *problem
-				d.Paths = []string{problem.File.Path}
-				p.Report(&d)
-			}
+		for _, found := range p.Forward() {
+			found.About(found.File.Path)
 		}
 	},
 }

@@ -53,16 +53,15 @@ func staleMatrix(p *check.Pass) {
 	}
 }
 
-// staleRows reports each row of a block of the matrix that differs from what it should
-// be. They are parts of one finding, of which errors in a domain withhold its rows.
+// staleRows reports the outdated rows of a matrix block as one group. An error in a domain
+// withholds only that domain's rows.
 func staleRows(p *check.Pass, b *matrix.Block, domains map[string]*corpus.Domain) {
 	for _, row := range b.Differences() {
 		name, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(row.Want, row.Have), "| "), " |")
 		d := staleAt(b, row, "atelier matrix")
 		d.Target, d.Group = b.Name+" "+name, b.Name+" of "+b.Document.Path
-		// A row is made from the domain that it starts with, as in “messaging P4 Title”, and
-		// others from all domains. So is every row if there is no core document, since the
-		// traces then give the columns.
+		// A row such as “messaging P4 Title” depends only on its domain. Without a core
+		// document, it depends on all domains, because their trace tables define the columns.
 		of, _, _ := strings.Cut(name, " P")
 		if domain := domains[of]; domain != nil && p.Corpus.Core != nil {
 			d.Paths = []string{domain.Path, p.Corpus.Core.Path, p.Config.Manifest}

@@ -1,11 +1,10 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"atelier/internal/check"
+	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/matrix"
 	"atelier/internal/review"
@@ -16,28 +15,13 @@ var generatedUnknownBlock = &check.Rule{
 	Name:     "generated/unknown-block",
 	Severity: diag.Error,
 	Summary:  "a marker names an unknown block",
-	Part: func(p *check.Pass) {
-		names := slices.Concat(matrix.Names, review.Names)
-		for _, d := range p.Corpus.Documents {
-			for _, g := range d.Document.Generated {
-				if slices.Contains(names, g.Name) {
-					continue
-				}
-				p.Report(&diag.Diagnostic{
-					File: d.File, Span: nameSpan(d.File, g.Begin.Span, g.Name), Target: g.Name,
-					Message: fmt.Sprintf("no generated block is named “%s”%s", g.Name, orNearest(g.Name, names)),
-					Hint:    "use one of these names: " + strings.Join(names, ", "),
-				})
+	Part: eachDocument(func(p *check.Pass, d *corpus.Document) {
+		for _, g := range d.Document.Generated {
+			names := slices.Concat(matrix.Names, review.Names)
+			if !slices.Contains(names, g.Name) {
+				p.Report(diag.At(d.File, spanOf(d.File, g.Begin.Span, g.Name), g.Name).
+					Say("unknown generated block “%s”%s", g.Name, orNearest(g.Name, names)).Help("use %s", source.List(names, "or")))
 			}
 		}
-	},
-}
-
-// nameSpan is the place of a block's name in its marker.
-func nameSpan(file *source.File, marker source.Span, name string) source.Span {
-	at := strings.LastIndex(file.Slice(marker), name)
-	if name == "" || at < 0 {
-		return marker
-	}
-	return source.Span{Start: marker.Start + at, End: marker.Start + at + len(name)}
+	}),
 }

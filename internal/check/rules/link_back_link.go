@@ -11,7 +11,7 @@ import (
 var linkBackLink = &check.Rule{
 	Name:     "link/back-link",
 	Severity: diag.Error,
-	Summary:  "a document of a domain links to a newer document of another domain",
+	Summary:  "a document links to a newer document in another domain",
 	Part: func(p *check.Pass) {
 		if p.Corpus.Manifest == nil {
 			keepFirstCrossings(p)
@@ -42,8 +42,8 @@ func targetPath(x corpus.Crossing) string {
 	return x.Path
 }
 
-// placeOf is the manifest row that decides the place of a document: its own, or that of its
-// domain if it has none.
+// placeOf returns the manifest row that decides a document's age. An unlisted page uses
+// the row of its domain.
 func placeOf(d *corpus.Document) *corpus.ManifestRow {
 	if d.Row == nil && d.Domain != nil && d.Kind == corpus.KindPage {
 		return d.Domain.First.Row
@@ -51,8 +51,7 @@ func placeOf(d *corpus.Document) *corpus.ManifestRow {
 	return d.Row
 }
 
-// placeOfTarget is the same for the other end of a crossing. Only pages need no row of
-// their own.
+// placeOfTarget is like placeOf, for the target of a crossing, which may be only planned.
 func placeOfTarget(c *corpus.Corpus, x corpus.Crossing) *corpus.ManifestRow {
 	if x.Target != nil {
 		return placeOf(x.Target)
@@ -60,8 +59,7 @@ func placeOfTarget(c *corpus.Corpus, x corpus.Crossing) *corpus.ManifestRow {
 	return c.Manifest.RowOf(x.Path)
 }
 
-// goesBack reports whether a crossing is a back-link that the manifest does not
-// acknowledge. Without a manifest none is.
+// goesBack reports whether a crossing is a back-link that the manifest doesn't acknowledge.
 func goesBack(c *corpus.Corpus, x corpus.Crossing) bool {
 	if c.Manifest == nil || c.Manifest.Acknowledges(x.From.Path, targetPath(x)) != nil {
 		return false
@@ -75,11 +73,9 @@ func goesBack(c *corpus.Corpus, x corpus.Crossing) bool {
 
 func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 	to := targetPath(x)
-	d := &diag.Diagnostic{
-		File: x.From.File, Span: x.Span, Target: to,
-		Group: x.From.Path + " " + to,
-		Hint:  fmt.Sprintf("link from the newer document instead, or add the link to the acknowledged links in %s and to the relationship list of the other domain", c.Config.Manifest),
-	}
+	d := diag.At(x.From.File, x.Span, to).
+		Help("link from the newer document instead, or acknowledge the link in %s and in the other domain's relationship list", c.Config.Manifest)
+	d.Group = x.From.Path + " " + to
 	from, row := placeOf(x.From), placeOfTarget(c, x)
 	if x.From == c.Core {
 		d.Message = fmt.Sprintf("the core document links to “%s”, but it must not link to other documents", to)
@@ -87,27 +83,22 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 	} else {
 		d.Message = fmt.Sprintf("“%s” (%s) links to the newer document “%s” (%s)", x.From.Path, since(from), to, since(row))
 	}
-	for _, end := range []struct {
-		row     *corpus.ManifestRow
-		message string
-	}{{from, "the row of this document"}, {row, "the row of the newer document"}} {
-		if end.row != nil {
-			d.Related = append(d.Related, shownRow(c, end.row, end.message))
-		}
+	if from != nil {
+		d.With(shownRow(c, from, "this document's row"))
+	}
+	if row != nil {
+		d.With(shownRow(c, row, "the newer document's row"))
 	}
 	for _, a := range c.Manifest.Acks {
 		swapped := a.From == to && a.To == x.From.Path
 		if (swapped || a.From == x.From.Path || a.To == to) && len(d.Related) < mostPlaces {
-			d.Related = append(d.Related, diag.Related{
-				File: c.Manifest.Document.File, Span: firstCell(a.Row),
-				Message: fmt.Sprintf("this row acknowledges a link to “%s”", a.To),
-			})
+			d.See(c.Manifest.Document.File, firstCell(a.Row), "this row acknowledges a link to “"+a.To+"”")
 		}
 	}
 	return d
 }
 
-// since is the place of a row for a reader: its milestone and phase.
+// since returns a row's milestone and phase for a message.
 func since(row *corpus.ManifestRow) string {
 	if row.SinceText == "" || row.Unphased() {
 		return "no milestone"

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"fmt"
-
 	"atelier/internal/check"
 	"atelier/internal/diag"
 	"atelier/internal/source"
@@ -21,16 +19,13 @@ func mutualLinks(p *check.Pass, links []firstLink) {
 		if !ok || ends.from < ends.to {
 			continue
 		}
-		p.Report(&diag.Diagnostic{
-			File: x.file, Span: x.span, Target: ends.to,
-			Message: fmt.Sprintf("“%s” and “%s” link to each other", ends.from, ends.to),
-			Hint:    "remove the links in one direction, or add a manifest that has the order of the documents",
-			Related: []diag.Related{{File: back.file, Span: back.span, Message: "the first link in the other direction"}},
-		})
+		p.Report(diag.At(x.file, x.span, ends.to).Say("“%s” and “%s” link to each other", ends.from, ends.to).
+			Help("remove the links in one direction, or add a manifest that defines the order of the documents").
+			See(back.file, back.span, "the first link in the other direction"))
 	}
 }
 
-// pair is the folders of two domains, the one that links first.
+// A pair is the folders of the domains at both ends of a link.
 type pair struct{ from, to string }
 
 type firstLink struct {

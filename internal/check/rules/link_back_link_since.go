@@ -11,7 +11,7 @@ import (
 	"atelier/internal/source"
 )
 
-// A placedLink is a link between domains by the manifest rows of both ends.
+// A placedLink is a link between domains, with the manifest rows of both ends.
 type placedLink struct {
 	from, to     *corpus.ManifestRow
 	acknowledged bool
@@ -89,13 +89,10 @@ func fitsBeside(row, beside *corpus.ManifestRow, after bool, links []*placedLink
 
 func misplaced(c *corpus.Corpus, row, beside *corpus.ManifestRow, back []*placedLink) *diag.Diagnostic {
 	file := c.Manifest.Document.File
-	found := &diag.Diagnostic{
-		File: file, Span: manifestCell(row.Row, row.SinceCell), Target: fmt.Sprintf("%s, %d links", row.Path, len(back)),
-		Message: fmt.Sprintf("with the phase “%s” of %s, %d links lead to newer documents, but none with “%s”", row.SinceText, row.Path, len(back), beside.SinceText),
-		Hint:    fmt.Sprintf("write “%s” if the document is that old, or link from the newer documents instead", beside.SinceText),
-		Fix:     &diag.Fix{Title: fmt.Sprintf("write “%s”", beside.SinceText), Edits: []diag.Edit{intoCell(file, row.SinceCell, beside.SinceText)}},
-		Tier:    diag.Links,
-	}
+	found := diag.At(file, row.SinceCell.Span, fmt.Sprintf("%s, %d links", row.Path, len(back))).
+		Say("%s is listed under “%s”, which makes %d links point to newer documents", row.Path, row.SinceText, len(back)).
+		Help("correct the phase, or link from the newer documents instead")
+	fillCell(found, row.SinceCell, beside.SinceText).Tier = diag.Links
 	for _, l := range back[:min(len(back), mostPlaces)] {
 		found.Related = append(found.Related, diag.Related{File: l.file, Span: l.span, Message: "this link leads to a newer document"})
 	}

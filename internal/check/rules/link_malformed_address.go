@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 
 	"atelier/internal/corpus"
@@ -9,42 +8,26 @@ import (
 	"atelier/internal/parse"
 )
 
-// unfollowedAddress is the finding of a link out of the corpus that the site doesn't keep,
-// or that has no scheme, or nil.
+// unfollowedAddress checks that an external link has a scheme that the site supports.
 func unfollowedAddress(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	l := ref.Link
 	if l == nil || ref.Status != corpus.External || corpus.Follows(l.Destination) || l.Kind == parse.HTMLLink {
 		return nil
 	}
-	found := &diag.Diagnostic{File: ref.From.File, Span: l.Span, Target: l.Destination}
+	found := diag.At(ref.From.File, l.Span, l.Destination).Help("use an http, https, or mailto URL, or remove the link")
 	switch scheme := corpus.Scheme(l.Destination); {
-	case scheme != "":
-		found.Message = fmt.Sprintf("the site doesn't link to “%s” addresses, so readers see plain text", scheme)
-		if scheme == "ftp" {
-			found.Message = "browsers no longer open “ftp” addresses"
-		}
-		found.Hint = "use an http, https, or mailto address, or remove the link"
-	case ref.Fault == corpus.NoScheme:
-		missingScheme(found, ref)
-	default:
+	case scheme == "ftp":
+		return found.Say("browsers no longer open “ftp” links")
+	case scheme != "": // it may work on a site that another tool builds
+		return found.Say("the site doesn't support “%s” links, so readers see plain text", scheme).InfoIf(!c.HoldsDomains())
+	case ref.Fault != corpus.NoScheme:
 		return nil
 	}
-	if !c.HoldsDomains() && corpus.Scheme(l.Destination) != "ftp" {
-		found.Severity = diag.Info // it works on sites that other tools build
-	}
-	return found
-}
-
-func missingScheme(found *diag.Diagnostic, ref *corpus.Reference) {
 	scheme := "https://"
-	if strings.Contains(ref.Link.Destination, "@") {
+	if strings.Contains(l.Destination, "@") {
 		scheme = "mailto:"
 	}
 	found.Severity = diag.Info
-	found.Message = fmt.Sprintf("“%s” has no scheme, so the browser looks for a file with this name", ref.Link.Destination)
-	found.Hint = fmt.Sprintf("write “%s”", scheme+ref.Link.Destination)
-	found.Fix = &diag.Fix{
-		Title: "write the scheme",
-		Edits: []diag.Edit{{File: ref.From.File, Span: ref.Link.Span, Text: scheme + ref.From.File.Slice(ref.Link.Span)}},
-	}
+	return found.Say("“%s” has no scheme, so browsers treat it as a file name", l.Destination).
+		Help("change it to “%s”", scheme+l.Destination).Suggest("add the scheme", point(l.Span.Start), scheme)
 }

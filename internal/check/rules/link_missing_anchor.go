@@ -3,48 +3,43 @@ package rules
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 var linkMissingAnchor = &check.Rule{
 	Name:     "link/missing-anchor",
 	Severity: diag.Error,
-	Summary:  "a link leads to a heading that the document doesn't have",
+	Summary:  "a link points to a heading that doesn't exist",
 	Part: func(p *check.Pass) {
 		attributes := attributeBook{}
 		cited(p.Corpus, func(ref *corpus.Reference) {
-			var d *diag.Diagnostic
 			switch {
 			case ref.Fault == corpus.NoAnchor:
-				d = missingAnchor(ref, attributes)
+				p.Report(missingAnchor(ref, attributes).About(ref.Path))
 			case ref.Mention != nil && ref.Mention.Pattern != nil && ref.Status == corpus.Resolved && ref.Target != nil:
-				d = wrongPatternTitle(ref)
+				p.Report(wrongPatternTitle(ref))
 			}
-			if d == nil {
-				return
-			}
-			d.File, d.Paths = ref.From.File, []string{ref.Path}
-			p.Report(d)
 		})
 	},
 }
 
-// missingAnchor is the finding of a principle, pattern, section or fragment that
-// the target does not have.
+// missingAnchor returns the finding for an unknown principle, pattern, section, or fragment.
 func missingAnchor(ref *corpus.Reference, attributes attributeBook) *diag.Diagnostic {
 	if m := ref.Mention; m != nil {
 		switch {
 		case m.Principle > 0:
 			return missingPrinciple(ref)
 		case m.Pattern != nil:
-			return missingNumber(ref, m.Pattern, fmt.Sprintf("Pattern %d", m.Pattern.Number), patternNumbers(ref.Target))
+			return missingNumber(ref, m.Pattern, "Pattern ", patternNumbers)
 		case m.Section != nil:
-			return missingNumber(ref, m.Section, fmt.Sprintf("§%d", m.Section.Number), sectionNumbers(ref.Target))
+			return missingNumber(ref, m.Section, "§", sectionNumbers)
 		}
 	}
 	return missingFragment(ref, attributes.of(ref.Target)[ref.Anchor])
@@ -54,75 +49,46 @@ func missingPrinciple(ref *corpus.Reference) *diag.Diagnostic {
 	m := ref.Mention
 	start := m.Start + len(m.Path) + 1
 	id, _, _ := strings.Cut(m.Text[len(m.Path)+1:], " ")
-	d := &diag.Diagnostic{
-		Span: m.Block.Prose.Span(start, start+len(id)), Target: m.Path + "/" + id,
-		Message: fmt.Sprintf("“%s” isn't a domain, so it has no principle %s", m.Path, id),
-		Hint:    "name a principle of the domain",
+	d := diag.At(ref.From.File, m.Block.Prose.Span(start, start+len(id)), m.Path+"/"+id).Help("correct the path or the number")
+	if ref.Domain == nil {
+		return d.Say("“%s” isn't a domain, so it has no principle %s", m.Path, id)
 	}
-	if ref.Domain != nil {
-		d.Message = fmt.Sprintf("“%s” has no principle %s; it has %s", m.Path, id, principleRange(ref.Domain))
-		d.Related = []diag.Related{shownTitle(ref.Domain.First, "the principles of the domain")}
-	}
-	return d
+	return d.Say("“%s” has no principle %s; it has %s", m.Path, id, extentOf(ref.Domain.First.Principles)).
+		With(shownTitle(ref.Domain.First, "the domain's principles"))
 }
 
-func principleRange(d *corpus.Domain) string {
-	switch n := len(d.Principles); n {
-	case 0:
-		return "none"
-	case 1:
-		return d.Principles[0].ID()
-	default:
-		return fmt.Sprintf("%s to %s", d.Principles[0].ID(), d.Principles[n-1].ID())
+// missingNumber returns the finding for an unknown pattern or section, and lists the first known ones.
+func missingNumber(ref *corpus.Reference, q *parse.Qualifier, prefix string, numbers func(*corpus.Document) []int) *diag.Diagnostic {
+	name := func(n int) string { return prefix + strconv.Itoa(n) }
+	d := diag.At(ref.From.File, q.NumberSpan, writtenPath(ref)+" "+name(q.Number)).
+		Say("“%s” has no %s", writtenPath(ref), name(q.Number)).Help("correct the number")
+	if ref.Target == nil {
+		return d
 	}
+	if have := numbers(ref.Target); len(have) > 0 {
+		d.Message += "; it has " + strings.Join(source.Map(have, name), ", ")
+	}
+	return d.With(shownTitle(ref.Target, "the document"))
 }
 
-// missingNumber is the finding of a pattern or section by number.
-func missingNumber(ref *corpus.Reference, q *parse.Qualifier, name string, have []string) *diag.Diagnostic {
-	written := writtenPath(ref)
-	d := &diag.Diagnostic{
-		Span: q.NumberSpan, Target: written + " " + name,
-		Message: fmt.Sprintf("“%s” has no %s", written, name),
-		Hint:    "use a heading that the document has",
-	}
-	if len(have) > 0 {
-		d.Message += "; it has " + strings.Join(have, ", ")
-	}
-	if ref.Target != nil {
-		d.Related = []diag.Related{shownTitle(ref.Target, "the document")}
-	}
-	return d
+// mostNumbers limits the numbers in a message.
+const mostNumbers = 12
+
+func patternNumbers(d *corpus.Document) []int {
+	return source.Map(d.Patterns[:min(mostNumbers, len(d.Patterns))], func(p *parse.Definition) int { return p.Number })
 }
 
-// enough is the number of parts that a message lists.
-const enough = 12
-
-func patternNumbers(d *corpus.Document) []string {
-	var out []string
-	if d == nil {
-		return nil
-	}
-	for _, p := range d.Patterns[:min(enough, len(d.Patterns))] {
-		out = append(out, fmt.Sprintf("Pattern %d", p.Number))
-	}
-	return out
-}
-
-func sectionNumbers(d *corpus.Document) []string {
-	var out []string
-	if d == nil {
-		return nil
-	}
+func sectionNumbers(d *corpus.Document) []int {
+	var out []int
 	for _, s := range d.Sections {
-		if s.Number > 0 && len(out) < enough {
-			out = append(out, fmt.Sprintf("§%d", s.Number))
+		if s.Number > 0 && len(out) < mostNumbers {
+			out = append(out, s.Number)
 		}
 	}
 	return out
 }
 
-// attributeBook is, for each document asked for, the headings that end in an
-// attribute like {#id}, by that id.
+// An attributeBook caches each document's headings that end in {#id}, by id.
 type attributeBook map[*corpus.Document]map[string]*parse.Section
 
 func (b attributeBook) of(d *corpus.Document) map[string]*parse.Section {
@@ -139,47 +105,37 @@ func (b attributeBook) of(d *corpus.Document) map[string]*parse.Section {
 	return sections
 }
 
-// missingFragment is the finding of a fragment. meant is the heading that has it
-// as an attribute, or nil.
+// missingFragment returns the finding for an unknown fragment. meant is the heading with
+// that fragment as its {#id}, or nil.
 func missingFragment(ref *corpus.Reference, meant *parse.Section) *diag.Diagnostic {
 	target := "this document"
 	if ref.Target != ref.From {
 		target = fmt.Sprintf("“%s”", ref.Target.Path)
 	}
-	d := &diag.Diagnostic{
-		Span: fragmentSpan(ref), Target: ref.Target.Path + "#" + ref.Anchor, Severity: severityOf(ref),
-		Message: fmt.Sprintf("%s has no anchor “#%s”", target, ref.Anchor),
-		Hint:    "link to a heading that the document has",
-	}
+	d := diag.At(ref.From.File, fragmentSpan(ref), ref.Target.Path+"#"+ref.Anchor).InfoIf(ref.Unsure).
+		Say("%s has no anchor “#%s”", target, ref.Anchor).Help("link to an existing heading")
 	right := ref.Suggestion
 	if meant != nil {
 		right = meant.Anchor
-		d.Hint = "attributes like {#id} are off here: every heading has the anchor of its text"
+		d.Help("use the anchor generated from the heading's text, because {#id} attributes aren't supported")
 	}
 	if right == "" {
-		d.Related = []diag.Related{shownTitle(ref.Target, "the document")}
-		return d
+		return d.With(shownTitle(ref.Target, "the document"))
+	}
+	if at, ok := ref.Target.Anchors.Lookup(right); ok {
+		d.See(ref.Target.File, at, "the closest match")
 	}
 	d.Message += fmt.Sprintf("; did you mean “#%s”?", right)
-	if at, ok := ref.Target.Anchors.Lookup(right); ok {
-		d.Related = []diag.Related{{File: ref.Target.File, Span: at, Message: "the nearest anchor"}}
-	}
-	d.Fix = &diag.Fix{
-		Title: fmt.Sprintf("write “#%s”", right),
-		Edits: []diag.Edit{{File: ref.From.File, Span: d.Span, Text: right}},
-	}
-	return d
+	return d.Suggest(changeTo("#"+right), d.Span, right)
 }
 
-// wrongPatternTitle is the finding of a pattern whose title is not the one that
-// the reference gives, or nil.
+// wrongPatternTitle compares the title in “Pattern 5 (Title)” with the heading.
 func wrongPatternTitle(ref *corpus.Reference) *diag.Diagnostic {
 	q := ref.Mention.Pattern
 	if q.Title == "" || citesInParenthesis(ref.Mention) {
 		return nil
 	}
-	var titled *parse.Definition
-	var other *parse.Definition
+	var titled, other *parse.Definition
 	for _, p := range ref.Target.Patterns {
 		same := sameTitle(q.Title, p.Title)
 		switch {
@@ -194,26 +150,17 @@ func wrongPatternTitle(ref *corpus.Reference) *diag.Diagnostic {
 	if titled == nil {
 		return nil
 	}
-	d := &diag.Diagnostic{
-		Span: q.TitleSpan, Target: fmt.Sprintf("%s Pattern %d (%s)", ref.Mention.Path, q.Number, q.Title),
-		Message: fmt.Sprintf("Pattern %d of “%s” is “%s”, not “%s”", q.Number, ref.Mention.Path, titled.Title, q.Title),
-		Hint:    "write the title of the heading, or leave it out",
-		Related: []diag.Related{{File: ref.Target.File, Span: titled.TitleSpan, Message: "the pattern of that number"}},
-	}
-	if other != nil {
+	d := diag.At(ref.From.File, q.TitleSpan, fmt.Sprintf("%s Pattern %d (%s)", ref.Mention.Path, q.Number, q.Title)).About(ref.Path).
+		Say("Pattern %d of “%s” is “%s”, not “%s”", q.Number, ref.Mention.Path, titled.Title, q.Title).
+		Help("use the title from the heading, or leave the title out").See(ref.Target.File, titled.TitleSpan, "the pattern with that number")
+	if other != nil { // no fix, because either the number or the title may be wrong
 		d.Message += fmt.Sprintf(", which is Pattern %d", other.Number)
-		d.Related = append(d.Related, diag.Related{File: ref.Target.File, Span: other.TitleSpan, Message: "the pattern of that title"})
-		return d // number or title: which of the two is wrong is not certain
+		return d.See(ref.Target.File, other.TitleSpan, "the pattern with that title")
 	}
-	d.Fix = &diag.Fix{
-		Title: fmt.Sprintf("write “%s”", titled.Title),
-		Edits: []diag.Edit{{File: ref.From.File, Span: q.TitleSpan, Text: titled.Title}},
-	}
-	return d
+	return d.Suggest(changeTo(titled.Title), q.TitleSpan, titled.Title)
 }
 
-// sameTitle compares a written title with that of a heading. The heading's may
-// end in a gloss of its own, and a comma or dash starts one in the written.
+// sameTitle compares a cited title with a heading. It ignores a remark at the end of either.
 func sameTitle(written, title string) bool {
 	short, _, _ := strings.Cut(title, " (")
 	for _, t := range []string{title, short} {
@@ -228,8 +175,8 @@ func sameTitle(written, title string) bool {
 	return false
 }
 
-// citesInParenthesis reports whether the parenthesis after a pattern starts with
-// a citation, "(P4)" or "(D-062)": then it is no title.
+// citesInParenthesis reports whether a pattern is followed by a citation such as "(P4)"
+// instead of a title.
 func citesInParenthesis(m *parse.Mention) bool {
 	mentions := m.Block.Mentions
 	i, found := slices.BinarySearchFunc(mentions, m.Pattern.TitleStart, func(other *parse.Mention, at int) int { return other.Start - at })

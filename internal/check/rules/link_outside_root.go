@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 
 	"atelier/internal/check"
@@ -12,34 +11,19 @@ import (
 var linkOutsideRoot = &check.Rule{
 	Name:     "link/outside-root",
 	Severity: diag.Error,
-	Summary:  "a link or path leads outside of the corpus",
-	Part: func(p *check.Pass) {
-		cited(p.Corpus, func(ref *corpus.Reference) {
-			if ref.Fault != corpus.Outside {
-				return
-			}
-			written := writtenPath(ref)
-			message, hint := outsideRoot(ref, written)
-			p.Report(&diag.Diagnostic{
-				File: ref.From.File, Span: pathSpan(ref), Target: written,
-				Message: message, Hint: hint, Severity: severityOf(ref),
-			})
-		})
-	},
-}
-
-// outsideRoot says how a reference leads out: by its scheme, its dots, or a
-// symbolic link.
-func outsideRoot(ref *corpus.Reference, written string) (message, hint string) {
-	switch {
-	case ref.Path == "":
-		return fmt.Sprintf("“%s” leads into the file system of whoever wrote it", written),
-			"link a document of the corpus, or the address of a published page"
-	case ref.Path == ".." || strings.HasPrefix(ref.Path, "../"):
-		return fmt.Sprintf("“%s” leads to “%s”, which is outside of the corpus", written, ref.Path),
-			"link a document of the corpus, or the address of a published page"
-	default:
-		return fmt.Sprintf("“%s” leads out of the corpus by a symbolic link", written),
-			"replace the symbolic link by a copy of the file, or link the address of a published page"
-	}
+	Summary:  "a link or path points outside the corpus",
+	Part: eachLink(func(_ *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+		if ref.Fault != corpus.Outside {
+			return nil
+		}
+		d := atPath(ref).Help("link to a document in the corpus, or to the URL of a published page")
+		switch {
+		case ref.Path == "":
+			return d.Say("“%s” points to a file on the author's computer", d.Target)
+		case ref.Path == ".." || strings.HasPrefix(ref.Path, "../"):
+			return d.Say("“%s” points to “%s”, which is outside the corpus", d.Target, ref.Path)
+		}
+		return d.Say("“%s” points outside the corpus through a symbolic link", d.Target).
+			Help("replace the symbolic link with a copy of the file, or link to the URL of a published page")
+	}),
 }

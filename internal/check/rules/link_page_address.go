@@ -2,7 +2,6 @@ package rules
 
 import (
 	"fmt"
-	"path"
 	"strings"
 
 	"atelier/internal/check"
@@ -14,7 +13,7 @@ import (
 var linkPageAddress = &check.Rule{
 	Name:     "link/page-address",
 	Severity: diag.Info,
-	Summary:  "links lead to published pages instead of files",
+	Summary:  "links point to published pages instead of files",
 	Part: func(p *check.Pass) {
 		var found *pageLinks
 		documents := map[*corpus.Document]bool{}
@@ -44,18 +43,15 @@ var linkPageAddress = &check.Rule{
 		first := found[0]
 		message := fmt.Sprintf("“%s” is the address of “%s” on the site, so it doesn't work in the repository", first.written, first.to)
 		if links > 1 {
-			message += fmt.Sprintf("; this applies to %d links in %s", links, documentCount(documents))
+			message += fmt.Sprintf("; this applies to %d links in %s", links, source.Count(documents, "document"))
 		}
-		p.Report(&diag.Diagnostic{
-			File: p.Corpus.Document(first.from).File, Span: first.span, Target: "pages", Message: message,
-			Hint:    fmt.Sprintf("if people also read the files in the repository, write “%s”", first.file),
-			Related: []diag.Related{shownTitle(p.Corpus.Document(first.to), "the document")},
-		})
+		p.Report(diag.At(p.Corpus.Document(first.from).File, first.span, "pages").Say("%s", message).
+			Help("if people also read the files in the repository, link to “%s”", first.file).
+			With(shownTitle(p.Corpus.Document(first.to), "the document")))
 	},
 }
 
-// pageLinks are the links of a part of the corpus that lead to pages: the first one, and
-// their number.
+// pageLinks has the first link to a published page in a part of the corpus, and counts the rest.
 type pageLinks struct {
 	from, to         string
 	span             source.Span
@@ -63,19 +59,7 @@ type pageLinks struct {
 	links, documents int
 }
 
-// fileOf is the path of the document whose page a link names, as the link would
-// write it.
+// fileOf returns the relative path of the file behind a link to a published page.
 func fileOf(ref *corpus.Reference) string {
-	file := escapePath(relativePath(path.Dir(ref.From.Path), ref.Path))
-	if strings.HasPrefix(ref.Link.Destination, "./") && !strings.HasPrefix(file, "../") {
-		return "./" + file
-	}
-	return file
-}
-
-func documentCount(n int) string {
-	if n == 1 {
-		return "1 document"
-	}
-	return fmt.Sprintf("%d documents", n)
+	return linkPath(ref, ref.Path)
 }

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"net/url"
 	"path"
 	"slices"
@@ -12,9 +13,8 @@ import (
 	"atelier/internal/source"
 )
 
-// cited calls report for every path in a code span and every link that rules judge
-// by its target, by document, and those of raw HTML last. What the manifest and
-// the roadmap list is for their own rules.
+// cited calls report for every link and every path in a code span, except for the paths
+// that the manifest and the roadmap list.
 func cited(c *corpus.Corpus, report func(*corpus.Reference)) {
 	for _, d := range c.Documents {
 		for _, ref := range d.References {
@@ -30,18 +30,13 @@ func cited(c *corpus.Corpus, report func(*corpus.Reference)) {
 	}
 }
 
-// severityOf is an info for a link that may work on the site of a tree without domains, and
-// else the severity of the rule.
-func severityOf(ref *corpus.Reference) diag.Severity {
-	if ref.Unsure {
-		return diag.Info
-	}
-	return diag.Off
+// atPath starts a finding at the path of a reference. It is an info if the link may work
+// on a site that another tool builds.
+func atPath(ref *corpus.Reference) *diag.Diagnostic {
+	return diag.At(ref.From.File, pathSpan(ref), writtenPath(ref)).InfoIf(ref.Unsure)
 }
 
-// lists reports whether a path stands where a document is listed and not named:
-// in the first column of the manifest's tables, or among the deliverables of
-// the roadmap.
+// lists reports whether a path is in the manifest's first column or the roadmap's deliverables.
 func lists(c *corpus.Corpus, ref *corpus.Reference) bool {
 	if ref.Mention == nil || ref.Mention.Block.Table == nil {
 		return false
@@ -56,7 +51,7 @@ func lists(c *corpus.Corpus, ref *corpus.Reference) bool {
 	return false
 }
 
-// pathSpan is the path of a reference without what qualifies it.
+// pathSpan returns the path of a reference, without a fragment or a number after it.
 func pathSpan(ref *corpus.Reference) source.Span {
 	if m := ref.Mention; m != nil {
 		return m.Block.Prose.Span(m.Start, m.Start+len(m.Path))
@@ -82,8 +77,8 @@ func fragmentSpan(ref *corpus.Reference) source.Span {
 	return source.Span{Start: at + 1, End: ref.Link.Span.End}
 }
 
-// hashAt is the place of the "#" in a link's destination, or its end. That of an
-// entity is none.
+// hashAt returns the offset of the "#" in a link's destination, or the destination's end.
+// It skips entities such as &#35;.
 func hashAt(ref *corpus.Reference) int {
 	span, text := ref.Link.Span, ref.From.File.Text
 	for i := span.Start; i < span.End; i++ {
@@ -100,23 +95,22 @@ func writtenPath(ref *corpus.Reference) string {
 		return ref.Mention.Path
 	}
 	name, _, _ := strings.Cut(ref.Link.Destination, "#")
-	if name == "" {
-		return ref.Link.Destination
-	}
-	return name
+	return cmp.Or(name, ref.Link.Destination)
 }
 
-// pathTo is how a reference would write the path of another document: from the
-// corpus root in a code span, from its own folder in a link.
+// pathTo returns the path to a document in the style of an existing reference.
 func pathTo(ref *corpus.Reference, target string) string {
 	if ref.Mention != nil {
+		if strings.HasSuffix(ref.Mention.Path, "/") && path.Ext(target) == "" {
+			return target + "/"
+		}
 		if !strings.HasSuffix(ref.Mention.Path, ".md") {
 			return strings.TrimSuffix(target, ".md")
 		}
 		return target
 	}
-	written := pathOnly(ref.Link.Destination)
-	switch path.Ext(written) { // the form of the author: pages are named without the ending, or as .html
+	written, _, _ := strings.Cut(writtenPath(ref), "?")
+	switch path.Ext(written) {
 	case "":
 		target = strings.TrimSuffix(target, ".md")
 	case ".html":
@@ -130,35 +124,22 @@ func pathTo(ref *corpus.Reference, target string) string {
 	if strings.HasPrefix(written, "/") {
 		return "/" + escapePath(target)
 	}
-	right := escapePath(relativePath(path.Dir(ref.From.Path), target))
-	if strings.HasPrefix(written, "./") && !strings.HasPrefix(right, "../") {
-		return "./" + right
-	}
-	return right
+	return linkPath(ref, target)
 }
 
-// pathOnly is a destination without its query and fragment.
-func pathOnly(destination string) string {
-	if end := strings.IndexAny(destination, "?#"); end >= 0 {
-		return destination[:end]
-	}
-	return destination
-}
-
-// relativePath is the path from a folder of the corpus to a file of it.
-func relativePath(dir, target string) string {
-	up := ""
+// linkPath returns the relative path from a link's document to a file. It keeps a leading "./".
+func linkPath(ref *corpus.Reference, target string) string {
+	up, dir := "", path.Dir(ref.From.Path)
 	for dir != "." && !strings.HasPrefix(target, dir+"/") {
-		up += "../"
-		dir = path.Dir(dir)
+		up, dir = up+"../", path.Dir(dir)
 	}
-	if dir == "." {
-		return up + target
+	if up == "" && strings.HasPrefix(ref.Link.Destination, "./") {
+		up = "./"
 	}
-	return up + strings.TrimPrefix(target, dir+"/")
+	return up + escapePath(strings.TrimPrefix(target, dir+"/"))
 }
 
-// escapePath writes a path so that it is one in a Markdown link.
+// escapePath escapes a path for a Markdown link.
 func escapePath(name string) string {
 	parts := strings.Split(name, "/")
 	for i, part := range parts {
@@ -179,7 +160,7 @@ func shownRow(c *corpus.Corpus, row *corpus.ManifestRow, message string) diag.Re
 	return diag.Related{File: c.Manifest.Document.File, Span: firstCell(row.Row), Message: message}
 }
 
-// firstCell is the first cell of a row, or the row where it has none.
+// firstCell returns the first cell of a row, or the row if it has no cells.
 func firstCell(row *parse.Row) source.Span {
 	if len(row.Cells) == 0 {
 		return row.Span

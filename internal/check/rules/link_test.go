@@ -78,64 +78,64 @@ func TestLinkOtherEnds(t *testing.T) {
 		want       []string // hint, target, related places
 	}{
 		{"link/back-link", "both rows and the ways out", []edit{backward}, []string{
-			"link from the newer document instead, or add the link to the acknowledged links in MANIFEST.md and to the relationship list of the other domain",
+			"link from the newer document instead, or acknowledge the link in MANIFEST.md and in the other domain's relationship list",
 			"domains/sample/topic.md",
-			"MANIFEST.md:7:3 the row of this document",
-			"MANIFEST.md:9:3 the row of the newer document",
+			"MANIFEST.md:7:3 this document's row",
+			"MANIFEST.md:9:3 the newer document's row",
 		}},
 		{"link/back-link", "the row that acknowledges another link", []edit{backward, acknowledges("domains/older/patterns.md", "domains/sample/first-principles.md")}, []string{
-			"link from the newer document instead, or add the link to the acknowledged links in MANIFEST.md and to the relationship list of the other domain",
+			"link from the newer document instead, or acknowledge the link in MANIFEST.md and in the other domain's relationship list",
 			"domains/sample/topic.md",
-			"MANIFEST.md:7:3 the row of this document",
-			"MANIFEST.md:9:3 the row of the newer document",
+			"MANIFEST.md:7:3 this document's row",
+			"MANIFEST.md:9:3 the newer document's row",
 			"MANIFEST.md:17:3 this row acknowledges a link to “domains/sample/first-principles.md”",
 		}},
 		{"link/back-link", "core", []edit{{"domains/core/first-principles.md", "It does what it says.", "See older P1."}}, []string{
 			"link from the other document to the core document instead", "domains/older/first-principles.md",
-			"MANIFEST.md:5:3 the row of this document",
-			"MANIFEST.md:6:3 the row of the newer document",
+			"MANIFEST.md:5:3 this document's row",
+			"MANIFEST.md:6:3 the newer document's row",
 		}},
 		{"link/back-link", "the other way", []edit{{file: "MANIFEST.md"}, backward}, []string{
-			"remove the links in one direction, or add a manifest that has the order of the documents",
+			"remove the links in one direction, or add a manifest that defines the order of the documents",
 			"domains/older", "domains/older/patterns.md:8:65 the first link in the other direction",
 		}},
 		{"link/dangling", "the most similar document", []edit{{decisions, topOf, topOf + "\nSee `domains/sample/topik`.\n"}}, []string{
 			"correct the path, or list the document in the manifest as planned", "domains/sample/topik",
-			"domains/sample/topic.md:1:3 the most similar document",
+			"domains/sample/topic.md:1:3 the closest match",
 		}},
 		{"link/dangling", "an address in brackets", []edit{{decisions, topOf, topOf + "\nSee [a]((https://h/x)).\n"}}, []string{
-			"remove “(” before “https://”, because it turns the address into a path", "(https://h/x)",
+			"remove “(” before “https://”, because it turns the URL into a path", "(https://h/x)",
 		}},
 		{"link/dangling", "an address behind a character that nobody sees", []edit{{decisions, topOf, topOf + "\nSee [a](\u200bhttps://h/x).\n"}}, []string{
-			"take the invisible character U+200B out", "\u200bhttps://h/x",
+			"remove the invisible character U+200B", "\u200bhttps://h/x",
 		}},
 		{"link/dangling", "the row that plans it", []edit{{decisions, topOf, topOf + "\nSee `domains/newer/topic`.\n"}}, []string{
-			"nothing is wrong here once the document is written", "domains/newer/topic",
-			"MANIFEST.md:11:3 its row, with the status planned",
+			"write the document, or remove the link until it exists", "domains/newer/topic",
+			"MANIFEST.md:11:3 its row in the manifest",
 		}},
 		{"link/missing-anchor", "the nearest anchor", []edit{{decisions, topOf, topOf + "\nSee [a](../domains/older/patterns.md#what-violate-the-patterns).\n"}}, []string{
-			"link to a heading that the document has", "domains/older/patterns.md#what-violate-the-patterns",
-			"domains/older/patterns.md:10:4 the nearest anchor",
+			"link to an existing heading", "domains/older/patterns.md#what-violate-the-patterns",
+			"domains/older/patterns.md:10:4 the closest match",
 		}},
 		{"link/missing-anchor", "an attribute", []edit{{decisions, topOf, topOf + "\n## A Part {#part}\n\nSee [a](#part).\n"}}, []string{
-			"attributes like {#id} are off here: every heading has the anchor of its text", "review/decisions.md#part",
-			"review/decisions.md:3:4 the nearest anchor",
+			"use the anchor generated from the heading's text, because {#id} attributes aren't supported", "review/decisions.md#part",
+			"review/decisions.md:3:4 the closest match",
 		}},
-		{"link/missing-anchor", "the pattern of that number", []edit{{decisions, topOf, topOf + "\nSee `domains/older/patterns` Pattern 1 (Something Else).\n"}}, []string{
-			"write the title of the heading, or leave it out", "domains/older/patterns Pattern 1 (Something Else)",
-			"domains/older/patterns.md:6:15 the pattern of that number",
+		{"link/missing-anchor", "the pattern with that number", []edit{{decisions, topOf, topOf + "\nSee `domains/older/patterns` Pattern 1 (Something Else).\n"}}, []string{
+			"use the title from the heading, or leave the title out", "domains/older/patterns Pattern 1 (Something Else)",
+			"domains/older/patterns.md:6:15 the pattern with that number",
 		}},
-		{"link/missing-anchor", "the principles of the domain", []edit{{decisions, topOf, topOf + "\nSee `domains/older/P9 Things`.\n"}}, []string{
-			"name a principle of the domain", "domains/older/P9",
-			"domains/older/first-principles.md:1:3 the principles of the domain",
+		{"link/missing-anchor", "the domain's principles", []edit{{decisions, topOf, topOf + "\nSee `domains/older/P9 Things`.\n"}}, []string{
+			"correct the path or the number", "domains/older/P9",
+			"domains/older/first-principles.md:1:3 the domain's principles",
 		}},
 		{"link/wrong-case", "the document", []edit{{decisions, topOf, topOf + "\nSee `domains/sample/Topic`.\n"}}, []string{
-			"use the same upper and lower case as the file, because the link breaks on GitHub and Linux", "domains/sample/Topic",
-			"domains/sample/topic.md:1:3 the file with its correct name",
+			"match the file's capitalization, or the link will break on GitHub and Linux", "domains/sample/Topic",
+			"domains/sample/topic.md:1:3 the file",
 		}},
 		{"link/wrong-case", "the heading", []edit{{decisions, topOf, topOf + "\nSee [a](../domains/older/patterns.md#What-violates-the-patterns).\n"}}, []string{
-			"use the same upper and lower case as the anchor, because browsers compare both", "../domains/older/patterns.md#What-violates-the-patterns",
-			"domains/older/patterns.md:10:4 the anchor is that of this heading",
+			"match the anchor's capitalization, because anchors are case-sensitive", "../domains/older/patterns.md#What-violates-the-patterns",
+			"domains/older/patterns.md:10:4 the heading",
 		}},
 		{"link/unused-acknowledgement", "the document", []edit{acknowledges(olderDoc, sampleDoc)}, []string{
 			"remove the row, or restore the link", "domains/older/patterns.md domains/sample/topic.md",
@@ -145,19 +145,19 @@ func TestLinkOtherEnds(t *testing.T) {
 			{"domains/older/first-principles.md", "Every wait ends. ", "Every wait ends, see sample/topic. "},
 			acknowledges("domains/older/first-principles.md", sampleDoc),
 		}, []string{
-			"add the document to the relationship list, with the principles that it uses", "domains/older/first-principles.md domains/sample/topic.md",
+			"add “domains/older/first-principles.md” to the relationship list, with the principles that it uses", "domains/older/first-principles.md domains/sample/topic.md",
 			"domains/sample/first-principles.md:38:4 the last entry of the list",
 			"domains/older/first-principles.md:6:22 the acknowledged link",
 		}},
 		{"link/malformed", "a space in a definition", []edit{{decisions, topOf, topOf + "\nSee [a][1] and [b][2].\n\n[1]: https://h/a b\n[2]: https://h/x\n"}}, []string{
-			"encode the space as %20, or put the destination in pointy brackets", "1",
+			"replace the space with %20, or put the destination in angle brackets", "1",
 		}},
 		{"link/malformed", "a definition in a paragraph", []edit{{decisions, topOf, topOf + "\nSee [a][it].\n[it]: https://h/x\n"}}, []string{
 			"add a blank line before it", "it",
 		}},
 		{"link/malformed", "the nearest definition", []edit{{decisions, topOf, topOf + "\nSee [a][specifcation].\n\n[specification]: https://h/x\n"}}, []string{
-			"define the label, for example “[label]: https://example.org”; if you don't mean a link, write “\\[”", "specifcation",
-			"review/decisions.md:5:1 the most similar label",
+			"add a definition such as “[label]: https://example.org”; if this isn't a link, escape the bracket as “\\[”", "specifcation",
+			"review/decisions.md:5:1 the closest match",
 		}},
 	} {
 		t.Run(test.rule+" "+test.name, func(t *testing.T) {

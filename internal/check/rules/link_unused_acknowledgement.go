@@ -1,12 +1,9 @@
 package rules
 
 import (
-	"fmt"
-
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
-	"atelier/internal/source"
 )
 
 var linkUnusedAcknowledgement = &check.Rule{
@@ -57,15 +54,13 @@ type acknowledgedEnd struct {
 	unrelated bool
 }
 
-// acknowledgement is a row of acknowledged back-links both ends of which are
-// written.
+// An acknowledgement is an acknowledged back-link between two existing documents.
 type acknowledgement struct {
 	*corpus.Acknowledgement
 	from, to *corpus.Document
 }
 
-// acknowledgements are the rows whose ends both exist. One that is planned
-// still has its time, and one that is missing is link/dangling.
+// acknowledgements skips the rows with a planned or missing document.
 func acknowledgements(c *corpus.Corpus) []acknowledgement {
 	if c.Manifest == nil {
 		return nil
@@ -80,14 +75,10 @@ func acknowledgements(c *corpus.Corpus) []acknowledgement {
 	return out
 }
 
-// linkTo is the first reference of a document to a path, also one that is meant
-// for it and misspelt, or nil.
+// linkTo returns a document's first reference to a path, even if it is misspelled, or nil.
 func linkTo(d *corpus.Document, to string) *corpus.Reference {
 	for _, ref := range d.References {
-		if ref.Generated {
-			continue
-		}
-		if ref.Path == to || ref.Suggestion == to || ref.Target != nil && ref.Target.Path == to {
+		if !ref.Generated && (ref.Path == to || ref.Suggestion == to || ref.Target != nil && ref.Target.Path == to) {
 			return ref
 		}
 	}
@@ -95,30 +86,18 @@ func linkTo(d *corpus.Document, to string) *corpus.Reference {
 }
 
 func unusedAcknowledgement(c *corpus.Corpus, a acknowledgement) *diag.Diagnostic {
-	line := c.Manifest.Document.File.LineSpan(c.Manifest.Document.File.Line(a.Row.Span.Start))
-	d := &diag.Diagnostic{
-		File: c.Manifest.Document.File, Span: firstCell(a.Row), Target: a.From + " " + a.To,
-		Message: fmt.Sprintf("the manifest acknowledges a link from “%s” to “%s”, but there is no such link", a.From, a.To),
-		Hint:    "remove the row, or restore the link",
-		Related: []diag.Related{shownTitle(a.from, "the document without the link")},
-		Fix: &diag.Fix{
-			Title: "remove the row",
-			Edits: []diag.Edit{{File: c.Manifest.Document.File, Span: source.Span{Start: line.Start, End: min(line.End+1, c.Manifest.Document.File.Size())}}},
-		},
-	}
-	return d
+	file := c.Manifest.Document.File
+	return diag.At(file, firstCell(a.Row), a.From+" "+a.To).
+		Say("the manifest acknowledges a link from “%s” to “%s”, but there is no such link", a.From, a.To).
+		Help("remove the row, or restore the link").With(shownTitle(a.from, "the document without the link")).
+		Suggest("remove the row", rowLine(file, a.Row), "")
 }
 
-// unrelatedAcknowledgement is the finding of an acknowledged link that the relationship list
-// of its target's domain doesn't mention.
 func unrelatedAcknowledgement(c *corpus.Corpus, a acknowledgement, list, link diag.Related) *diag.Diagnostic {
-	first := a.to.Domain.First
-	return &diag.Diagnostic{
-		File: c.Manifest.Document.File, Span: firstCell(a.Row), Target: a.From + " " + a.To, Severity: diag.Warning,
-		Message: fmt.Sprintf("the link from “%s” to “%s” is acknowledged, but the relationship list of “%s” doesn't name “%s”", a.From, a.To, first.Path, a.From),
-		Hint:    "add the document to the relationship list, with the principles that it uses",
-		Related: []diag.Related{list, link},
-	}
+	found := diag.At(c.Manifest.Document.File, firstCell(a.Row), a.From+" "+a.To).With(list, link)
+	found.Severity = diag.Warning
+	return found.Say("the link from “%s” to “%s” is acknowledged, but is missing from the relationship list in “%s”", a.From, a.To, a.to.Domain.First.Path).
+		Help("add “%s” to the relationship list, with the principles that it uses", a.From)
 }
 
 // related reports whether the relationship list of a domain names a document.

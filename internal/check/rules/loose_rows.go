@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,9 +10,9 @@ import (
 	"atelier/internal/source"
 )
 
-// paragraph looks for rows that belong to no table, so that readers see them as text.
+// paragraph looks for rows that aren't part of a table, so readers see them as text.
 func (r *tableReader) paragraph(b *parse.Block) {
-	var f *tableFault
+	var f *diag.Diagnostic
 	lines := tableLines(r.file, b.Span)
 	at, columns := r.delimiter(lines)
 	follows := len(lines) > 0 && r.isRow(lines[0], 1) && r.follows(b, lines[0])
@@ -24,7 +23,7 @@ func (r *tableReader) paragraph(b *parse.Block) {
 		r.end = b.Span.End // more rows of a broken table
 		return
 	case columns > 0:
-		f = noHeader(lines[at])
+		f = r.at(lines[at]).Say("this line isn't directly below a header, so this isn't a table").Help("put the header on the line above")
 	case follows:
 		f = r.cutOff(lines)
 	default:
@@ -51,8 +50,8 @@ func (r *tableReader) heading(b *parse.Block) {
 	r.report(r.wrongDelimiter([]source.Span{lines[len(lines)-1], below}, 1), below.End)
 }
 
-// tableLines are the lines of a block without the marks of quotes and lists before them, or
-// none if the block has no bar.
+// tableLines returns the lines of a block without quote markers and indentation, or nil if
+// the block has no pipe.
 func tableLines(file *source.File, block source.Span) []source.Span {
 	var lines []source.Span
 	if !strings.Contains(file.Slice(block), "|") {
@@ -79,7 +78,7 @@ func (r *tableReader) delimiter(lines []source.Span) (at, cells int) {
 	return 0, 0
 }
 
-// isRow reports whether a line is between bars and has enough cells.
+// isRow reports whether a line starts and ends with a pipe and has enough cells.
 func (r *tableReader) isRow(line source.Span, cells int) bool {
 	text := r.file.Slice(line)
 	return strings.HasPrefix(text, "|") && strings.HasSuffix(text, "|") && !strings.HasSuffix(text, `\|`) && len(parse.SplitRow(text)) >= cells
@@ -89,7 +88,7 @@ func (r *tableReader) isRow(line source.Span, cells int) bool {
 var noText = regexp.MustCompile(`^(?:[\s>]|<!--(?s:.*?)-->)*$`)
 
 // follows reports whether a row belongs to the table above: there is no text between the
-// two, or they have as many cells.
+// two, or they have the same number of cells.
 func (r *tableReader) follows(b *parse.Block, row source.Span) bool {
 	if r.above == nil || r.above.Item != b.Item || r.above.Quote != b.Quote {
 		return false
@@ -103,77 +102,48 @@ func (r *tableReader) fits(rows []source.Span, columns int) bool {
 	return !slices.ContainsFunc(rows, func(row source.Span) bool { return len(parse.SplitRow(r.file.Slice(row))) != columns })
 }
 
-// wrongDelimiter is the fault of a header that doesn't fit the line below it.
-func (r *tableReader) wrongDelimiter(lines []source.Span, columns int) *tableFault {
+// wrongDelimiter returns the finding for a header that doesn't match the line below it.
+func (r *tableReader) wrongDelimiter(lines []source.Span, columns int) *diag.Diagnostic {
 	header, delimiter, rows := lines[0], lines[1], lines[2:]
 	if f := r.pipeInCode(append(lines[:1:1], rows...), columns); f != nil {
 		return f
 	}
-	cells := parse.SplitRow(r.file.Slice(header))
-	found := &diag.Diagnostic{
-		Span:    delimiter,
-		Message: fmt.Sprintf("this line has %s, but the header has %d, so this isn't a table", count(columns, "cell"), len(cells)),
-		Hint:    "give both lines the same number of cells",
-		Related: []diag.Related{{File: r.file, Span: header, Message: "the header"}},
+	cells := len(parse.SplitRow(r.file.Slice(header)))
+	found := r.at(delimiter).See(r.file, header, "the header")
+	if columns == cells {
+		return found.Say("this line is indented too far, so this isn't a table").Help("align the line with the header")
 	}
-	if columns == len(cells) {
-		found.Message = "this line is indented too far, so this isn't a table"
-		found.Hint = "start the line where the header starts"
+	if len(rows) > 0 && r.fits(rows, cells) {
+		text := "|" + strings.Repeat("---|", cells)
+		found.Suggest(changeTo(text), delimiter, text).SafeIf(!strings.Contains(found.Target, ":"))
 	}
-	if len(rows) > 0 && r.fits(rows, len(cells)) && columns != len(cells) {
-		text := "|" + strings.Repeat("---|", len(cells))
-		found.Fix = &diag.Fix{
-			Title: "write “" + text + "”", Safe: !strings.Contains(r.file.Slice(delimiter), ":"),
-			Edits: []diag.Edit{{File: r.file, Span: delimiter, Text: text}},
-		}
-	}
-	return &tableFault{finding: found}
-}
-
-func noHeader(delimiter source.Span) *tableFault {
-	return &tableFault{finding: &diag.Diagnostic{
-		Span:    delimiter,
-		Message: "this line isn't directly below a header, so this isn't a table",
-		Hint:    "put the header on the line above",
-	}}
+	return found.Say("this line has %s, but the header has %d, so this isn't a table", source.Count(columns, "cell"), cells).
+		Help("give both lines the same number of cells")
 }
 
 // noDelimiter finds two rows of the same width without a table.
-func (r *tableReader) noDelimiter(lines []source.Span) *tableFault {
+func (r *tableReader) noDelimiter(lines []source.Span) *diag.Diagnostic {
 	if len(lines) > 0 && strings.HasPrefix(r.file.Slice(lines[0]), "+-") {
-		return nil // a table of Pandoc, whose borders are drawn
+		return nil // a Pandoc grid table
 	}
 	for i := 1; i < len(lines); i++ {
 		cells := len(parse.SplitRow(r.file.Slice(lines[i])))
-		if !r.isRow(lines[i-1], 2) || !r.isRow(lines[i], 2) || !r.fits(lines[i-1:i], cells) {
-			continue
+		if r.isRow(lines[i-1], 2) && r.isRow(lines[i], 2) && r.fits(lines[i-1:i], cells) {
+			return r.at(lines[i-1]).Say("this header has no delimiter row, so this isn't a table").Help("add “|%s” below the header", strings.Repeat("---|", cells))
 		}
-		text := "|" + strings.Repeat("---|", cells)
-		return &tableFault{finding: &diag.Diagnostic{
-			Span:    lines[i-1],
-			Message: fmt.Sprintf("there is no line “%s” below this header, so this isn't a table", text),
-			Hint:    "add the line",
-		}}
 	}
 	return nil
 }
 
-// cutOff is the fault of rows below a table that don't belong to it.
-func (r *tableReader) cutOff(lines []source.Span) *tableFault {
-	gap := source.Span{Start: r.end, End: r.file.LineSpan(r.file.Line(lines[0].Start)).Start}
-	found := &diag.Diagnostic{
-		Span:    lines[0],
-		Message: "this row isn't part of the table above, because a comment or text separates them",
-		Hint:    "move it before the table, or below all rows",
-		Related: []diag.Related{{File: r.file, Span: r.table.Head, Message: "the table"}},
+// cutOff returns the finding for rows that are separated from their table.
+func (r *tableReader) cutOff(lines []source.Span) *diag.Diagnostic {
+	gap := source.Span{Start: r.end, End: lineAt(r.file, lines[0].Start).Start}
+	found := r.at(lines[0]).See(r.file, r.table.Head, "the table")
+	if strings.Trim(r.file.Slice(gap), " \t\n>") != "" {
+		return found.Say("this row isn't part of the table above, because a comment or text separates them").
+			Help("move the comment or text above or below the table")
 	}
-	if strings.Trim(r.file.Slice(gap), " \t\n>") == "" {
-		found.Message = "this row isn't part of the table above, because a blank line separates them"
-		found.Hint = "remove the blank line; if this is another table, give it a header and a line such as “|---|---|”"
-		found.Fix = &diag.Fix{
-			Title: "remove the blank line", Safe: r.fits(lines, len(r.table.Header)),
-			Edits: []diag.Edit{{File: r.file, Span: gap, Text: "\n"}},
-		}
-	}
-	return &tableFault{finding: found}
+	return found.Say("this row isn't part of the table above, because a blank line separates them").
+		Help("remove the blank line; if this is a new table, give it a header and a delimiter row such as “|---|---|”").
+		Suggest("remove the blank line", gap, "\n").SafeIf(r.fits(lines, len(r.table.Header)))
 }

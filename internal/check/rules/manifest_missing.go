@@ -1,7 +1,7 @@
 package rules
 
 import (
-	"fmt"
+	"cmp"
 
 	"atelier/internal/check"
 	"atelier/internal/diag"
@@ -16,22 +16,14 @@ var manifestMissing = &check.Rule{
 		switch {
 		case len(c.Domains) == 0 || c.Config.Plain:
 		case c.Manifest == nil:
-			first := c.Core
-			if first == nil {
-				first = c.Domains[0].First
-			}
-			p.Report(&diag.Diagnostic{
-				File: first.File, Span: titleSpan(first), Target: c.Config.Manifest,
-				Message: fmt.Sprintf("the corpus has no %s, so atelier doesn't know the order of the documents", c.Config.Manifest),
-				Hint:    "create the file with a table | Path | Title |, and a row for each document from oldest to newest",
-			})
+			first := cmp.Or(c.Core, c.Domains[0].First)
+			p.Report(diag.At(first.File, titleSpan(first), c.Config.Manifest).
+				Say("the corpus has no %s, so atelier doesn't know the order of the documents", c.Config.Manifest).
+				Help("create the file with a “| Path | Title |” table that lists the documents from oldest to newest"))
 		case len(c.Manifest.Tables) == 0:
 			m := c.Manifest.Document
-			p.Report(&diag.Diagnostic{
-				File: m.File, Span: titleSpan(m), Target: m.Path,
-				Message: fmt.Sprintf("%s has no table of documents, so atelier doesn't know the order of the documents", m.Path),
-				Hint:    "add a table | Path | Title |, and a row for each document from oldest to newest",
-			})
+			p.Report(diag.At(m.File, titleSpan(m), m.Path).Say("%s has no table of documents, so atelier doesn't know their order", m.Path).
+				Help("add a “| Path | Title |” table that lists the documents from oldest to newest"))
 		}
 	},
 }

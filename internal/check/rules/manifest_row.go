@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"strings"
@@ -11,9 +12,8 @@ import (
 	"atelier/internal/source"
 )
 
-// ManifestRow is the fix that lists a new document in the manifest, nil without a table for
-// it. The document belongs to the first phase that is still open, or to none; without a
-// roadmap it has the phase of its neighbor. Those that are complete stay as they are.
+// ManifestRow returns the fix that adds a new document to the manifest, or nil if there is no
+// table. The document gets the first open phase. Without a roadmap, it gets its neighbor's phase.
 func ManifestRow(c *corpus.Corpus, d *corpus.Document) (fix *diag.Fix, phase string) {
 	m := readableManifest(c)
 	if m == nil {
@@ -35,8 +35,7 @@ func ManifestRow(c *corpus.Corpus, d *corpus.Document) (fix *diag.Fix, phase str
 // rowWriter writes rows for documents that a manifest lacks.
 type rowWriter struct {
 	manifest *corpus.Manifest
-	// last is the last row, as they stand, of each folder and of all that is
-	// below it.
+	// last has the last row for each folder, including its subfolders.
 	last map[string]*corpus.ManifestRow
 	// domain is the last row of a document that defines principles.
 	domain *corpus.ManifestRow
@@ -60,15 +59,8 @@ func newRowWriter(m *corpus.Manifest) *rowWriter {
 	return w
 }
 
-// fix adds a row for a document behind the last one of its folder. Its phase is
-// that of its neighbour unless its front matter says another, so that whoever
-// applies it has to look.
-func (w *rowWriter) fix(d *corpus.Document) *diag.Fix {
-	fix, _ := w.row(d, "")
-	return fix
-}
-
-// row adds a row with a phase, "" being that of the neighbour, and gives the phase.
+// row adds a row after the last row of the document's folder, and returns its phase. The
+// default phase is the neighbor's, so the fix isn't safe.
 func (w *rowWriter) row(d *corpus.Document, phase string) (*diag.Fix, string) {
 	table := w.manifest.Tables[len(w.manifest.Tables)-1]
 	at, since := table.Span, ""
@@ -85,12 +77,7 @@ func (w *rowWriter) row(d *corpus.Document, phase string) (*diag.Fix, string) {
 			break
 		}
 	}
-	if phase != "" {
-		since = phase
-	}
-	if value := frontMatterText(d, "since"); value != "" {
-		since = value
-	}
+	since = cmp.Or(frontMatterText(d, "since"), phase, since)
 	values := map[string]string{"path": "`" + d.Path + "`", "title": cellMarkdown(d), "since": since, "status": statusComplete}
 	var text strings.Builder
 	text.WriteString("\n|")

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"fmt"
-
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
@@ -28,21 +26,10 @@ var manifestStaleStatus = &check.Rule{
 }
 
 func staleStatus(m *corpus.Manifest, row *corpus.ManifestRow) *diag.Diagnostic {
-	found := &diag.Diagnostic{
-		File: m.Document.File, Span: manifestCell(row.Row, row.StatusCell), Target: row.Path,
-		Hint: "write “complete”, because the document exists",
-		Fix: &diag.Fix{
-			Title: "mark it complete", Safe: (row.Status == "" || row.Status == "planned") && !holdsRemark(m.Document.File, row.StatusCell),
-			Edits: []diag.Edit{intoCell(m.Document.File, row.StatusCell, statusComplete)},
-		},
+	found := diag.At(m.Document.File, cellSpan(row.StatusCell), row.Path).
+		Say("%s exists, but its status is “%s”", row.Path, row.Status).Help("change the status to “complete”")
+	if row.Status == "" {
+		found.Say("%s exists, but has no status", row.Path)
 	}
-	switch row.Status {
-	case "":
-		found.Message = fmt.Sprintf("the row of %s has no status; it should be “complete”", row.Path)
-	case "planned":
-		found.Message = fmt.Sprintf("%s is listed as “planned”, but it is there: it should be “complete”", row.Path)
-	default:
-		found.Message = fmt.Sprintf("“%s” isn't a status; %s exists, so its status is “complete”", row.Status, row.Path)
-	}
-	return found
+	return fillCell(found, row.StatusCell, statusComplete).SafeIf((row.Status == "" || row.Status == "planned") && !holdsRemark(found.File, row.StatusCell))
 }

@@ -1,9 +1,6 @@
 package rules
 
 import (
-	"fmt"
-	"slices"
-
 	"atelier/internal/check"
 	"atelier/internal/diag"
 )
@@ -18,22 +15,19 @@ var manifestUnlistedDocument = &check.Rule{
 			return
 		}
 		rows := newRowWriter(m)
-		unlisted := unlistedDocuments(p.Corpus)
-		for _, d := range unlisted {
-			found := &diag.Diagnostic{
-				File: d.File, Span: titleSpan(d), Target: d.Path, Paths: []string{d.Path},
-				Message: fmt.Sprintf("%s doesn't list %s", m.Document.Path, d.Path),
-				Hint:    "add a row for the document",
-				Related: []diag.Related{shownTitle(m.Document, "the manifest")},
-				Fix:     rows.fix(d),
+		for _, d := range p.Corpus.Documents {
+			if d.Row != nil || !mustBeListed(p.Corpus, d) {
+				continue
 			}
+			found := diag.At(d.File, titleSpan(d), d.Path).About(d.Path).Say("%s doesn't list %s", m.Document.Path, d.Path).
+				Help("add a row for the document").With(shownTitle(m.Document, "the manifest"))
+			found.Fix, _ = rows.row(d, "")
 			switch domain := d.Domain; {
 			case domain == nil:
 			case d == domain.First:
 				found.Target = domain.Path
-				found.Message += fmt.Sprintf(", so the domain %s has no place in the order", domain.Name)
-				found.Hint = "add a row for each document of the domain"
-			case slices.Contains(unlisted, domain.First):
+				found.Help("add a row for each document in the domain “%s”", domain.Name)
+			case domain.First.Row == nil:
 				continue // one finding for the whole domain
 			}
 			p.Report(found)

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 
 	"atelier/internal/check"
@@ -15,71 +14,50 @@ var markdownBrokenTable = &check.Rule{
 	Name:     "markdown/broken-table",
 	Severity: diag.Error,
 	Summary:  "a line doesn't fit its table",
-	Part: func(p *check.Pass) {
-		for _, d := range p.Corpus.Documents {
-			for _, f := range tableFaults(d) {
-				found := f.finding
-				if f.harmless && !p.Corpus.HoldsDomains() {
-					found.Severity = diag.Info // only people read the table
+	Part: eachDocument(func(p *check.Pass, d *corpus.Document) {
+		r := &tableReader{pass: p, file: d.File}
+		for _, b := range d.Blocks {
+			switch {
+			case b.Generated:
+			case b.Table != nil:
+				if b.Table != r.table {
+					r.read(b.Table)
 				}
-				p.Report(found)
+			case b.Kind == parse.HeadingBlock:
+				r.heading(b)
+			case b.Span.Start >= r.end:
+				r.paragraph(b)
 			}
 		}
-	},
+	}),
 }
 
-// A tableFault is the first line that doesn't fit a table.
-type tableFault struct {
-	finding *diag.Diagnostic
-	// harmless says that readers see all of the text.
-	harmless bool
-}
-
-// tableFaults finds the broken tables of a document, and one fault for each.
-func tableFaults(d *corpus.Document) []*tableFault {
-	r := &tableReader{file: d.File}
-	for _, b := range d.Blocks {
-		switch {
-		case b.Generated:
-		case b.Table != nil:
-			if b.Table != r.table {
-				r.read(b.Table)
-			}
-		case b.Kind == parse.HeadingBlock:
-			r.heading(b)
-		case b.Span.Start >= r.end:
-			r.paragraph(b)
-		}
-	}
-	return r.faults
-}
-
-// tableReader reads the blocks of a document in order.
+// A tableReader reads the blocks of a document in order, and reports the first bad line of each table.
 type tableReader struct {
-	file   *source.File
-	faults []*tableFault
-	table  *parse.Table // the last one
-	// above is a block of the last rows in this section, and end is where they end. apart
-	// says that text follows them, and fault is the fault that their table already has.
-	above *parse.Block
-	end   int
-	apart bool
-	fault *tableFault
+	pass  *check.Pass
+	file  *source.File
+	table *parse.Table     // the latest table
+	above *parse.Block     // a block of the latest rows in this section
+	end   int              // the end of those rows
+	apart bool             // text follows those rows
+	fault *diag.Diagnostic // the finding that their table already has
 }
 
-// report adds the fault of a table that ends at an offset.
-func (r *tableReader) report(f *tableFault, end int) {
-	f.finding.File = r.file
-	f.finding.Target = r.file.Slice(f.finding.Span)
+func (r *tableReader) at(span source.Span) *diag.Diagnostic {
+	return diag.At(r.file, span, r.file.Slice(span))
+}
+
+// report reports a table that ends at an offset.
+func (r *tableReader) report(f *diag.Diagnostic, end int) {
 	r.fault, r.end, r.apart = f, end, false
-	r.faults = append(r.faults, f)
+	r.pass.Report(f)
 }
 
 // read compares the rows of a table with its header.
 func (r *tableReader) read(t *parse.Table) {
 	r.table, r.above, r.end, r.apart, r.fault = t, t.Header[0], t.Span.End, false, nil
 	if strings.Contains(r.file.Slice(t.Span), "{%") {
-		return // Jekyll fills the table in before it is Markdown
+		return // Jekyll generates the rows
 	}
 	rows := []source.Span{t.Head}
 	for _, row := range t.Rows {
@@ -93,12 +71,12 @@ func (r *tableReader) read(t *parse.Table) {
 		f = r.stray(t)
 	}
 	if f != nil {
-		r.report(f, max(t.Span.End, f.finding.Span.End))
+		r.report(f, max(t.Span.End, f.Span.End))
 	}
 }
 
-// pipeInCode finds code that is split into cells. The fix escapes all such pipes of the rows.
-func (r *tableReader) pipeInCode(rows []source.Span, columns int) *tableFault {
+// pipeInCode finds a code span that is split into cells. The fix covers all rows.
+func (r *tableReader) pipeInCode(rows []source.Span, columns int) *diag.Diagnostic {
 	var edits []diag.Edit
 	fits := true
 	for _, row := range rows {
@@ -112,49 +90,34 @@ func (r *tableReader) pipeInCode(rows []source.Span, columns int) *tableFault {
 	if len(edits) == 0 {
 		return nil
 	}
-	return &tableFault{finding: &diag.Diagnostic{
-		Span:    edits[0].Span,
-		Message: "this pipe splits a cell, although it is in code",
-		Hint:    "write “\\|” instead of “|”",
-		Fix:     &diag.Fix{Title: "escape the pipes in code", Safe: fits, Edits: edits},
-	}}
+	found := r.at(edits[0].Span).Say("this pipe splits the cell, even though it is inside a code span").Help("escape it as “\\|”")
+	found.Fix = &diag.Fix{Title: "escape the pipes in code spans", Safe: fits, Edits: edits}
+	return found
 }
 
 // wrongWidth compares the number of cells in a row and in the header.
-func (r *tableReader) wrongWidth(row *parse.Row) *tableFault {
-	if !ragged(row) {
-		return nil
+func (r *tableReader) wrongWidth(row *parse.Row) *diag.Diagnostic {
+	switch columns := len(row.Cells); {
+	case row.Lost.Len() > 0:
+		return r.at(row.Lost).Say("the row has more cells than the header, so readers don't see %s", inQuotes(r.file.Slice(row.Lost))).
+			Help("add a column to the header; if the pipe is part of the text, escape it as “\\|”").See(r.file, row.Table.Head, "the header")
+	case row.Missing > 0:
+		return r.at(row.Text).Say("the row has %s, but the header has %d", source.Count(columns-row.Missing, "cell"), columns).
+			Help("put the whole row on one line, with a cell for each column").See(r.file, row.Table.Head, "the header").
+			InfoIf(!r.pass.Corpus.HoldsDomains()) // readers still see all the text
 	}
-	columns := len(row.Cells)
-	found := &diag.Diagnostic{
-		Span:    row.Text,
-		Message: fmt.Sprintf("the row has %s, but the header has %d", count(columns-row.Missing, "cell"), columns),
-		Hint:    "write the whole row on one line, with a cell for each column; an empty cell is “| |”",
-		Related: []diag.Related{{File: r.file, Span: row.Table.Head, Message: "the header"}},
-	}
-	if row.Lost.Len() > 0 {
-		found.Span = row.Lost
-		found.Message = fmt.Sprintf("the row has more cells than the header, so readers don't see %s", inQuotes(r.file.Slice(row.Lost)))
-		found.Hint = "add a column to the header; if the pipe is part of the text, write “\\|”"
-	}
-	return &tableFault{finding: found, harmless: row.Missing > 0}
+	return nil
 }
 
-// stray is text directly below a row. A blank line separates the two, unless the text
-// belongs to the row.
-func (r *tableReader) stray(t *parse.Table) *tableFault {
+// stray returns the finding for text directly below a row.
+func (r *tableReader) stray(t *parse.Table) *diag.Diagnostic {
 	text := r.file.Slice(t.Stray)
 	line := r.file.LineSpan(r.file.Line(t.Stray.Start))
 	lead := rowLead(r.file, line)
 	closed := strings.HasSuffix(strings.TrimRight(r.file.Slice(source.Span{End: line.Start}), " \t\n"), "|")
 	safe := closed && !strings.Contains(text, "|") && t.Span.End < line.Start && len(lead) < len("    ")
-	return &tableFault{harmless: true, finding: &diag.Diagnostic{
-		Span:    t.Stray,
-		Message: fmt.Sprintf("%s is directly below a table, so it becomes a row", inQuotes(text)),
-		Hint:    "put a blank line before the text; if it belongs to the row above, write that row on one line",
-		Related: []diag.Related{{File: r.file, Span: t.Head, Message: "the table"}},
-		Fix: &diag.Fix{Title: "put a blank line before the text", Safe: safe, Edits: []diag.Edit{{
-			File: r.file, Span: source.Span{Start: line.Start, End: line.Start}, Text: strings.TrimRight(lead, " \t") + "\n",
-		}}},
-	}}
+	return r.at(t.Stray).Say("%s is directly below a table, so it becomes a row", inQuotes(text)).
+		Help("put a blank line before the text; if it belongs to the row above, put that row on one line").
+		See(r.file, t.Head, "the table").InfoIf(!r.pass.Corpus.HoldsDomains()).
+		Suggest("put a blank line before the text", point(line.Start), strings.TrimRight(lead, " \t")+"\n").SafeIf(safe)
 }

@@ -13,7 +13,7 @@ import (
 var markdownDuplicateHeading = &check.Rule{
 	Name:     "markdown/duplicate-heading",
 	Severity: diag.Warning,
-	Summary:  "two headings have the same text or number, and a link leads to one of them",
+	Summary:  "a link points to one of two headings with the same text or number",
 	Part: func(p *check.Pass) {
 		for d, citations := range headingCitations(p.Corpus) {
 			reported := map[*parse.Section]bool{}
@@ -23,11 +23,7 @@ var markdownDuplicateHeading = &check.Rule{
 					continue
 				}
 				reported[equal[1]] = true
-				found := duplicateHeading(d, equal, ref)
-				if !p.Corpus.HoldsDomains() {
-					found.Severity = diag.Info // such anchors are common where a program lists the headings
-				}
-				p.Keep(ref.From, found)
+				p.Keep(ref.From, duplicateHeading(d, equal, ref).InfoIf(!p.Corpus.HoldsDomains())) // common in generated docs
 			}
 		}
 	},
@@ -54,7 +50,7 @@ func headingCitations(c *corpus.Corpus) map[*corpus.Document][]*corpus.Reference
 	return out
 }
 
-// headingKey is what makes two headings equal, "" for one that is like no other.
+// A headingKey returns the same key for equal headings, or "" to skip a heading.
 type headingKey func(*parse.Section) string
 
 func slugOf(s *parse.Section) string { return parse.Slug(s.Text) }
@@ -91,9 +87,8 @@ func equalHeadings(d *corpus.Document, key headingKey) [][]*parse.Section {
 	return out
 }
 
-// citationOf is a reference that is meant for one of some equal headings, or
-// nil. Two headings that share no more than a number are told apart by their
-// text, but for a "§" reference.
+// citationOf returns a reference to one of several equal headings, or nil. If the headings
+// share only their number, only a "§" reference is ambiguous.
 func citationOf(equal []*parse.Section, citations []*corpus.Reference) *corpus.Reference {
 	sameText := slugOf(equal[0]) == slugOf(equal[1])
 	contents := contentsOf(equal, citations)
@@ -105,9 +100,8 @@ func citationOf(equal []*parse.Section, citations []*corpus.Reference) *corpus.R
 	return nil
 }
 
-// contentsOf are the entries of a table of contents that lists all of some equal
-// headings, in their order: it follows that order, and is wrong for none of them.
-// Where it lists others than all it gives nil.
+// contentsOf returns the entries of a table of contents that lists all the equal headings
+// in order, or nil. Such entries aren't ambiguous.
 func contentsOf(equal []*parse.Section, citations []*corpus.Reference) []*corpus.Reference {
 	var entries []*corpus.Reference
 	for _, ref := range citations {
@@ -125,27 +119,14 @@ func contentsOf(equal []*parse.Section, citations []*corpus.Reference) []*corpus
 
 func duplicateHeading(d *corpus.Document, equal []*parse.Section, ref *corpus.Reference) *diag.Diagnostic {
 	first, s := equal[0], equal[1]
-	found := &diag.Diagnostic{
-		File: d.File, Span: s.Span, Target: s.Text,
-		Message: fmt.Sprintf("the heading %s exists twice, and a link in %s leads to one of them", inQuotes(s.Text), ref.From.Path),
-		Hint:    "give each heading a different text, so that the link stays right if their order changes",
-		Related: []diag.Related{
-			{File: d.File, Span: first.Span, Message: "the first of them"},
-			{File: ref.From.File, Span: ref.Span, Message: "it is cited here"},
-		},
-	}
-	if len(equal) > 2 {
-		found.Message = fmt.Sprintf("the heading %s exists %d times, and a link in %s leads to one of them", inQuotes(s.Text), len(equal), ref.From.Path)
-	}
-	if first.Text != s.Text {
-		found.Message = fmt.Sprintf("the headings %s and %s have nearly the same anchor, and a link in %s leads to one of them", inQuotes(first.Text), inQuotes(s.Text), ref.From.Path)
+	found := diag.At(d.File, s.Span, s.Text).See(d.File, first.Span, "the first heading").See(ref.From.File, ref.Span, "the link")
+	for _, other := range equal[2:] {
+		found.See(d.File, other.Span, "another duplicate")
 	}
 	if slugOf(first) != slugOf(s) {
-		found.Message = fmt.Sprintf("%s and %s have the same number, and %s cites §%d", inQuotes(first.Text), inQuotes(s.Text), ref.From.Path, s.Number)
-		found.Hint = "give each heading a number of its own"
+		return found.Say("%s and %s have the same number, and %s cites §%d", inQuotes(first.Text), inQuotes(s.Text), ref.From.Path, s.Number).
+			Help("give each heading its own number")
 	}
-	for _, other := range equal[2:] {
-		found.Related = append(found.Related, diag.Related{File: d.File, Span: other.Span, Message: "the same again"})
-	}
-	return found
+	return found.Say("the heading %s appears more than once, so a link to it in %s is ambiguous", inQuotes(s.Text), ref.From.Path).
+		Help("make each heading unique, so that the link still works if you reorder them")
 }

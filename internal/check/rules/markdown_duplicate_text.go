@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 
 	"atelier/internal/check"
@@ -17,27 +16,20 @@ var markdownDuplicateText = &check.Rule{
 	Guess:    true,
 	Summary:  "a document has the same text twice",
 	Part: func(p *check.Pass) {
-		last := map[string]int{}
+		last := map[string]int{} // the latest line with each text, reused to save memory
 		for _, d := range p.Corpus.Documents {
-			clear(last)
-			for _, found := range duplicateText(d, last) {
-				if d.Domain != nil {
-					found.Severity = diag.Error // principles and rows may occur twice as well
-				}
-				p.Report(found)
-			}
+			duplicateText(p, d, last)
 		}
 	},
 }
 
-// duplicateText finds text that occurs twice: a line, a paragraph, or several sections. The
-// second one directly follows the first. In a domain, longer text isn't repeated at all.
-// In last, it notes the line where each text was seen last.
-func duplicateText(d *corpus.Document, last map[string]int) []*diag.Diagnostic {
-	const aFewWords, manyWords = 8, 25 // fewer are a label, or repeated on purpose
+// duplicateText finds lines, paragraphs, or sections that are directly followed by a copy.
+// In a domain, it also finds copies of longer text anywhere in the document.
+func duplicateText(p *check.Pass, d *corpus.Document, last map[string]int) {
+	const aFewWords, manyWords = 8, 25 // shorter text is often repeated on purpose
 	file := d.File
-	var found []*diag.Diagnostic
-	distance, end := 0, 0 // from the same text to the line above, and where the last duplicate ends
+	clear(last)
+	distance, end := 0, 0 // the previous line's distance from its copy, and the end of the last duplicate
 	for _, number := range proseLines(d) {
 		line := file.LineSpan(number)
 		text := file.Slice(line)
@@ -54,15 +46,14 @@ func duplicateText(d *corpus.Document, last map[string]int) []*diag.Diagnostic {
 		adjacent := strings.TrimSpace(file.Slice(source.Span{Start: above.Start + len(same), End: line.Start})) == ""
 		if words >= aFewWords && adjacent || words >= manyWords && d.Domain != nil {
 			end = line.Start + len(same)
-			found = append(found, &diag.Diagnostic{
-				File: file, Span: line, Target: text,
-				Message: fmt.Sprintf("the text that starts with %s occurs twice", inQuotes(text)),
-				Hint:    "remove one of the two",
-				Related: []diag.Related{{File: file, Span: above, Message: "the same text"}},
-			})
+			found := diag.At(file, line, text).Say("the text that starts with %s appears twice", inQuotes(text)).
+				Help("remove one copy").See(file, above, "the first copy")
+			if d.Domain != nil {
+				found.Severity = diag.Error // this withholds findings about duplicated principles and rows
+			}
+			p.Report(found)
 		}
 	}
-	return found
 }
 
 // commonText is the lines that two texts have in common at their starts.
@@ -77,7 +68,7 @@ func commonText(a, b string) string {
 	return a[:strings.LastIndexByte(a[:n], '\n')+1]
 }
 
-// proseLines are the lines with prose, without those of tables and generated blocks.
+// proseLines returns the numbers of all lines with text outside tables and generated blocks.
 func proseLines(d *corpus.Document) []int {
 	lines := make([]int, 0, d.File.Lines())
 	for _, b := range d.Blocks {

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"fmt"
-
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
@@ -13,13 +11,11 @@ var markdownFrontMatter = &check.Rule{
 	Name:     "markdown/front-matter",
 	Severity: diag.Error,
 	Guess:    true, // generators end front matter in other ways
-	Summary:  "the front matter has a mistake",
+	Summary:  "the front matter is invalid",
 	Run: func(p *check.Pass) {
 		p.Forward()
-		if p.Corpus.HoldsDomains() { // only its site knows where an alias of another tree starts
-			for _, d := range p.Corpus.Documents {
-				malformedAliases(p, d)
-			}
+		if p.Corpus.HoldsDomains() { // other site generators have their own rules for aliases
+			eachDocument(malformedAliases)(p)
 		}
 	},
 }
@@ -27,11 +23,8 @@ var markdownFrontMatter = &check.Rule{
 func malformedAliases(p *check.Pass, d *corpus.Document) {
 	for _, alias := range aliasesOf(d) {
 		if _, ok := parse.AliasPage(alias.text); !ok {
-			p.Report(&diag.Diagnostic{
-				File: d.File, Span: alias.span, Target: alias.text,
-				Message: fmt.Sprintf("the alias “%s” isn’t the path of a page in this corpus, such as domains/old/name.md", alias.text),
-				Hint:    "correct it, or take it out",
-			})
+			p.Report(diag.At(d.File, alias.span, alias.text).Say("the alias “%s” isn't a valid page path", alias.text).
+				Help("use the document's old path, such as domains/old/name.md, or remove the alias"))
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 
 	"atelier/internal/check"
@@ -13,43 +12,26 @@ import (
 var markdownUnclosedComment = &check.Rule{
 	Name:     "markdown/unclosed-comment",
 	Severity: diag.Error,
-	Summary:  "a comment has no end, so the text after it disappears",
-	Part: func(p *check.Pass) {
-		for _, d := range p.Corpus.Documents {
-			for _, found := range unclosedComments(d) {
-				p.Report(found)
+	Summary:  "a comment is never closed, so the text after it disappears",
+	Part: eachDocument(func(p *check.Pass, d *corpus.Document) {
+		for _, comment := range d.OpenComments {
+			if inGenerated(d, comment.Span.Start) {
+				continue
 			}
+			opening := restOfLine(d.File, comment.Span.Start)
+			found := diag.At(d.File, opening, d.File.Slice(opening)).Help("close it with “-->”")
+			if comment.Inner.Len() > 0 {
+				found.See(d.File, comment.Inner, "this comment is inside it")
+			}
+			if comment.Near.Len() > 0 {
+				found.See(d.File, comment.Near, "this doesn't close the comment").Suggest(changeTo("-->"), comment.Near, "-->")
+			}
+			p.Report(found.Say("the comment %s isn't closed, so readers don't see the text after it", inQuotes(found.Target)))
 		}
-	},
+	}),
 }
 
-func unclosedComments(d *corpus.Document) []*diag.Diagnostic {
-	file := d.File
-	var out []*diag.Diagnostic
-	for _, comment := range d.OpenComments {
-		if inGenerated(d, comment.Span.Start) {
-			continue
-		}
-		line := file.LineSpan(file.Line(comment.Span.Start))
-		opening := source.Span{Start: comment.Span.Start, End: comment.Span.Start + len(strings.TrimRight(file.Slice(source.Span{Start: comment.Span.Start, End: line.End}), " \t"))}
-		found := &diag.Diagnostic{
-			File: file, Span: opening, Target: file.Slice(opening),
-			Message: fmt.Sprintf("the comment %s has no end, so readers don't see the text after it", inQuotes(file.Slice(opening))),
-			Hint:    "end it with “-->”",
-		}
-		if comment.Inner.Len() > 0 {
-			found.Related = []diag.Related{{File: file, Span: comment.Inner, Message: "this comment is inside it"}}
-		}
-		if comment.Near.Len() > 0 {
-			found.Related = append(found.Related, diag.Related{File: file, Span: comment.Near, Message: "this doesn't end the comment"})
-			found.Fix = &diag.Fix{Title: "write “-->”", Edits: []diag.Edit{{File: file, Span: comment.Near, Text: "-->"}}}
-		}
-		out = append(out, found)
-	}
-	return out
-}
-
-// blankLine reports whether a line has nothing but the marks of quotes.
+// blankLine reports whether a line is empty except for quote markers.
 func blankLine(file *source.File, number int) bool {
 	return strings.Trim(file.Slice(file.LineSpan(number)), " \t>") == ""
 }

@@ -1,19 +1,18 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
+	"atelier/internal/source"
 )
 
 var principleAmbiguousDomain = &check.Rule{
 	Name:     "principle/ambiguous-domain",
 	Severity: diag.Warning,
-	Summary:  "a principle is cited by the name of a domain that another domain has too",
+	Summary:  "a citation doesn't clearly name one domain",
 	Part: func(p *check.Pass) {
 		for _, ref := range p.Corpus.References {
 			if ref.Mention == nil || ref.Mention.Domain == "" || ref.Kind != corpus.ToPrinciple || ref.Generated {
@@ -29,15 +28,10 @@ var principleAmbiguousDomain = &check.Rule{
 
 func ambiguousDomain(ref *corpus.Reference, named []*corpus.Domain) *diag.Diagnostic {
 	m := ref.Mention
-	paths := make([]string, len(named))
-	found := &diag.Diagnostic{
-		File: ref.From.File, Span: m.DomainSpan, Target: m.Domain,
-		Hint: fmt.Sprintf("write the path of the one that is meant, as in `%s/P%d`", ref.Domain.Path, m.Number),
+	found := diag.At(ref.From.File, m.DomainSpan, m.Domain).Help("use the domain's full path, as in `%s/P%d`", ref.Domain.Path, m.Number)
+	for _, d := range named {
+		found.With(shownTitle(d.First, "a domain with that name"))
 	}
-	for i, d := range named {
-		paths[i] = d.Path
-		found.Related = append(found.Related, shownTitle(d.First, "a domain of that name"))
-	}
-	found.Message = fmt.Sprintf("“%s” may be %s, which have that name: it is read as %s", m.Domain, strings.Join(paths, " or "), ref.Domain.Path)
-	return found
+	paths := source.Map(named, func(d *corpus.Domain) string { return d.Path })
+	return found.Say("“%s” could mean %s; atelier assumes %s", m.Domain, source.List(paths, "or"), ref.Domain.Path)
 }

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -15,87 +14,46 @@ var principleMalformedHeading = &check.Rule{
 	Name:     "principle/malformed-heading",
 	Severity: diag.Error,
 	Summary:  "the heading of a principle doesn't have the form “### P4. Title”",
-	Part: func(p *check.Pass) {
-		for _, book := range rulebooks(p.Corpus) {
-			for _, def := range book.defs {
-				if def.Malformed != "" {
-					p.Report(book.malformed(def))
-				}
+	Part: eachBook(func(p *check.Pass, b *rulebook) {
+		for _, def := range b.defs {
+			if def.Malformed != "" {
+				p.Report(b.malformed(def))
 			}
 		}
-	},
+	}),
 }
 
 func (b *rulebook) malformed(def *parse.Definition) *diag.Diagnostic {
-	line := headingLine(b.file, def)
+	line, id := lineAt(b.file, def.Section.Body.Start), b.id(def.Number)
 	written := strings.TrimSpace(b.file.Slice(line))
-	d := &diag.Diagnostic{
-		File: b.file, Span: def.NumberSpan, Target: b.id(def.Number),
-		Message: fmt.Sprintf("“%s” should read “### %s. %s”: %s", written, b.id(def.Number), def.Title, def.Malformed),
-		Hint:    "write “###”, the number, a period, and the title",
-		Fix:     b.rightForm(def, line),
-		Paths:   b.paths(),
-	}
+	d := diag.At(b.file, def.NumberSpan, id).About(b.file.Path)
 	if def.Title == "" {
-		d.Message = fmt.Sprintf("“%s” gives %s no title", written, b.id(def.Number))
-		d.Hint = "write the title of the principle after its number"
+		return d.Say("the heading “%s” has no title", written).Help("add the principle's title after its number")
 	}
-	if marks := headingMarks(b.file, line); marksAreWrong(def, marks, b.file) {
-		d.Span = marks
-	}
-	return d
+	d.Fix = b.rightForm(def, line)
+	return d.Say("“%s” should read “### %s. %s”: %s", written, id, def.Title, def.Malformed).Help("use “###”, the number, a period, and the title")
 }
 
-// headingLine is the first line of a heading.
-func headingLine(file *source.File, def *parse.Definition) source.Span {
-	return file.LineSpan(file.Line(def.Section.Body.Start))
-}
-
-// headingMarks is the run of number signs that a line starts with, empty for a
-// heading that is underlined.
-func headingMarks(file *source.File, line source.Span) source.Span {
-	text := file.Slice(line)
-	start := line.Start + len(text) - len(strings.TrimLeft(text, " \t"))
-	rest := file.Slice(source.Span{Start: start, End: line.End})
-	return source.Span{Start: start, End: start + len(rest) - len(strings.TrimLeft(rest, "#"))}
-}
-
-// marksAreWrong reports whether it is the number signs that the heading has
-// wrong: too few, too many, or no space behind them. The number is right then.
-func marksAreWrong(def *parse.Definition, marks source.Span, file *source.File) bool {
-	if marks.Len() == 0 || def.Title == "" {
-		return false
-	}
-	behind := file.From(marks.End)
-	unspaced := !strings.HasPrefix(behind, " ") && !strings.HasPrefix(behind, "\t")
-	formed := strings.HasPrefix(file.From(def.NumberSpan.End), ". ") && file.Text[def.NumberSpan.Start] < 'a'
-	return unspaced || formed && marks.Len() != 3
-}
-
-// separates reports whether a text between a number and a title is one mark at
-// most. More of them, or one that stands at the title, may belong to the title.
+// separates reports whether the text between a number and a title is only a separator.
+// Several punctuation marks, or a mark attached to the title, may be part of the title.
 func separates(text string) bool {
 	mark := strings.TrimSpace(text)
 	atTitle := strings.TrimRight(text, " \u00a0") == text && strings.TrimLeft(text, " \u00a0") != text
 	return mark == "" || utf8.RuneCountInString(mark) == 1 && !atTitle
 }
 
-// rightForm rewrites what stands before the title. The title itself, with its
-// code spans and emphasis, stays as it is.
+// rightForm rewrites the text before the title, and keeps the title's own markup.
 func (b *rulebook) rightForm(def *parse.Definition, line source.Span) *diag.Fix {
-	marks := headingMarks(b.file, line)
-	before := b.file.Slice(source.Span{Start: marks.End, End: def.NumberSpan.Start})
-	if def.Title == "" || strings.TrimSpace(before) != "" {
+	before := strings.TrimLeft(b.file.Slice(source.Span{Start: line.Start, End: def.NumberSpan.Start}), " \t")
+	if strings.TrimSpace(strings.TrimLeft(before, "#")) != "" {
 		return nil // emphasis around the number
 	}
 	rest := b.file.Slice(source.Span{Start: def.NumberSpan.End, End: line.End})
 	title := strings.TrimLeft(rest, " .:—–-)\u00a0")
-	start := line.End - len(title)
+	span, right := source.Span{Start: def.NumberSpan.Start - len(before), End: line.End - len(title)}, "### "+b.id(def.Number)+"."
 	fix := &diag.Fix{
-		Title: fmt.Sprintf("write “### %s.” before the title", b.id(def.Number)), Safe: separates(rest[:len(rest)-len(title)]),
-		Edits: []diag.Edit{{
-			File: b.file, Span: source.Span{Start: marks.Start, End: start}, Text: fmt.Sprintf("### %s. ", b.id(def.Number)),
-		}},
+		Title: "start the heading with “" + right + "”", Safe: separates(rest[:len(rest)-len(title)]),
+		Edits: []diag.Edit{{File: b.file, Span: span, Text: right + " "}},
 	}
 	if def.Section.Setext {
 		if b.file.Line(def.Section.Span.End) != b.file.Line(line.Start) {

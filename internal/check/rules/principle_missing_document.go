@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -17,7 +16,7 @@ import (
 var principleMissingDocument = &check.Rule{
 	Name:     "principle/missing-document",
 	Severity: diag.Error,
-	Summary:  "a file defines principles that aren't checked, because of its name or its place",
+	Summary:  "a file's principles aren't checked because of its name or location",
 	Run: func(p *check.Pass) {
 		for _, d := range p.Corpus.Documents {
 			if definesUnread(p.Corpus, d) {
@@ -51,15 +50,12 @@ func readsEverything(c *corpus.Corpus) bool { return slices.Contains(c.Config.Co
 func unreadPrinciples(c *corpus.Corpus, d *corpus.Document) *diag.Diagnostic {
 	folder := path.Dir(d.Path)
 	first := c.Config.PrinciplesOf(folder)
-	return &diag.Diagnostic{
-		File: d.File, Span: titleSpan(d), Target: first,
-		Message: fmt.Sprintf("atelier doesn't check the principles in this file because its name isn't “%s”", path.Base(first)),
-		Hint:    fmt.Sprintf("rename the file, or add “principles: %s” to atelier.yaml", path.Base(d.Path)),
-		Paths:   []string{first, folder},
-	}
+	return diag.At(d.File, titleSpan(d), first).About(first, folder).
+		Say("atelier doesn't check the principles in this file because its name isn't “%s”", path.Base(first)).
+		Help("rename the file, or add “principles: %s” to atelier.yaml", path.Base(d.Path))
 }
 
-// setApart reports whether a folder belongs to a corpus of its own, or to a built site.
+// setApart reports whether a folder belongs to a separate corpus or to a built site.
 func setApart(c *corpus.Corpus, dir string) bool {
 	for ; dir != "."; dir = path.Dir(dir) {
 		for _, marker := range []string{config.FileName, config.Default().Manifest, corpus.SiteMarker} {
@@ -72,9 +68,7 @@ func setApart(c *corpus.Corpus, dir string) bool {
 }
 
 func strayPrinciples(c *corpus.Corpus, name string) *diag.Diagnostic {
-	return &diag.Diagnostic{
-		File: source.NewFile(name, nil), Target: name,
-		Message: fmt.Sprintf("atelier doesn't check the principles in this file because it belongs to no collection (%s)", strings.Join(c.Config.Collections, ", ")),
-		Hint:    "move its folder into one of them, or add it to “collections” in atelier.yaml",
-	}
+	return diag.At(source.NewFile(name, nil), point(0), name).
+		Say("atelier doesn't check the principles in this file because it isn't in any collection (%s)", strings.Join(c.Config.Collections, ", ")).
+		Help("move its folder into a collection, or add the folder to “collections” in atelier.yaml")
 }

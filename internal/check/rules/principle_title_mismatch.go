@@ -9,7 +9,7 @@ import (
 var principleTitleMismatch = &check.Rule{
 	Name:     "principle/title-mismatch",
 	Severity: diag.Error,
-	Summary:  "a principle has another title than the text says",
+	Summary:  "a principle is cited with the wrong title",
 	Run:      judgeTypos,
 	Part: func(p *check.Pass) {
 		for d, book := range citedBooks(p.Corpus) {

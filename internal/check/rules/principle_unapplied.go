@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"fmt"
-
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
@@ -11,15 +9,11 @@ import (
 var principleUnapplied = &check.Rule{
 	Name:     "principle/unapplied",
 	Severity: diag.Info,
-	Summary:  "no document of a domain applies a principle",
-	Part: func(p *check.Pass) {
-		for _, d := range p.Corpus.Domains {
-			reportUnapplied(p, d)
-		}
-	},
+	Summary:  "a principle isn't applied by any document in its domain",
+	Part:     eachDomain(unappliedPrinciples),
 }
 
-func reportUnapplied(p *check.Pass, d *corpus.Domain) {
+func unappliedPrinciples(p *check.Pass, d *corpus.Domain) {
 	applied := map[int]bool{}
 	documents := 0
 	for _, doc := range d.Documents {
@@ -34,35 +28,18 @@ func reportUnapplied(p *check.Pass, d *corpus.Domain) {
 			if ref.Role != corpus.InHeader || ref.Kind != corpus.ToPrinciple || ref.Domain != d {
 				continue
 			}
-			markApplied(applied, ref)
+			for _, principle := range principlesAt(doc, ref.Mention) {
+				applied[principle.Number] = true
+			}
 		}
 	}
 	if documents < 2 {
 		return // the first document rarely applies every principle
 	}
 	for _, principle := range d.Principles {
-		if applied[principle.Number] || principle.Empty {
-			continue
-		}
-		p.Report(&diag.Diagnostic{
-			File: d.First.File, Span: principle.Section.Span, Target: principle.ID(),
-			Message: fmt.Sprintf("no document in %s applies %s %s", d.Path, principle.ID(), principle.Title),
-			Hint:    fmt.Sprintf("if a document applies %s, name %s in its header; otherwise, write a document about it, or check whether you need it", principle.ID(), principle.ID()),
-		})
-	}
-}
-
-// markApplied adds the number that a citation names, and those of a range that
-// end in it.
-func markApplied(applied map[int]bool, ref *corpus.Reference) {
-	m := ref.Mention
-	if ref.Principle == nil {
-		return
-	}
-	applied[ref.Principle.Number] = true
-	if m.Range && m.Previous != nil {
-		for n := m.Previous.Number + 1; n < m.Number; n++ {
-			applied[n] = true
+		if id := principle.ID(); !applied[principle.Number] && !principle.Empty {
+			p.Report(diag.At(d.First.File, principle.Section.Span, id).Say("no document in %s applies %s", d.Path, fullName(principle)).
+				Help("add %s to the header of a document that applies it, or consider whether you still need the principle", id))
 		}
 	}
 }

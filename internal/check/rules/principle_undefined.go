@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 
 	"atelier/internal/check"
@@ -22,33 +21,17 @@ var principleUndefined = &check.Rule{
 				continue
 			}
 			d := book.undefined(ref)
-			d.Fix = renumber(ref)
+			if claim := ref.Claim; claim != nil && claim.Of > 0 {
+				// The title shows which number was meant, unless it is the start of a longer title.
+				id := ref.Domain.Principle(claim.Of).ID()
+				d.Suggest("cite "+id+", which has this title", ref.Mention.Span, id).SafeIf(!goesOn(ref.Mention.Block.Prose, claim))
+			}
 			p.Report(d)
 		}
 	},
 }
 
-// renumber is the fix of a citation that also gives the title of a principle
-// that is defined: the title says which number was meant. Where words follow it,
-// they may be the rest of another title.
-func renumber(ref *corpus.Reference) *diag.Fix {
-	claim := ref.Claim
-	if claim == nil || claim.Of == 0 {
-		return nil
-	}
-	id := ref.Domain.Principle(claim.Of).ID()
-	fix := &diag.Fix{
-		Title: fmt.Sprintf("cite %s, whose title this is", id), Safe: true,
-		Edits: []diag.Edit{{File: ref.From.File, Span: ref.Mention.Span, Text: id}},
-	}
-	if goesOn(ref.Mention.Block.Prose, claim) {
-		fix.Title, fix.Safe = fmt.Sprintf("cite %s, with whose title this begins", id), false
-	}
-	return fix
-}
-
-// goesOn reports whether words follow a title in the same clause, outside of code that
-// ends with it.
+// goesOn reports whether more words follow a title in the same clause or code span.
 func goesOn(p *parse.Prose, claim *corpus.Claim) bool {
 	end := claim.Start + len(claim.Text)
 	if code, ok := p.InCode(claim.Start); ok && code.End == end {

@@ -2,43 +2,37 @@ package rules
 
 import (
 	"fmt"
-	"slices"
 
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
 )
 
-// idReferences calls report for every register id that documents and their front
-// matter name, in order of path and offset.
+// idReferences calls report for every register id in the documents and their front matter.
 func idReferences(c *corpus.Corpus, report func(*corpus.Reference)) {
 	for _, d := range c.Documents {
-		for _, ref := range slices.Concat(d.Requirements, d.References) {
-			if ref.Kind == corpus.ToID && !ref.Generated {
-				report(ref)
+		for _, refs := range [][]*corpus.Reference{d.Requirements, d.References} {
+			for _, ref := range refs {
+				if ref.Kind == corpus.ToID && !ref.Generated {
+					report(ref)
+				}
 			}
 		}
 	}
 }
 
-// wrongRange says what is wrong with a range of ids by itself, whatever the
-// registers hold; "" where nothing is, and for a single id.
+// wrongRange says what is wrong with the form of a range of ids, or returns "".
 func wrongRange(m *parse.Mention) string {
 	switch {
 	case m.RangeEnd == 0:
 	case m.RangeEnd < m.Number:
 		return "ends before it starts"
 	case m.RangeEnd == m.Number:
-		return "holds one id only"
+		return "contains only one id"
 	case m.RangeEnd-m.Number >= parse.MaxRange:
-		n := m.RangeEnd - m.Number + 1
-		ids := fmt.Sprint(n)
-		if n > 1_000_000 {
-			ids = "over a million" // large numbers are not read to their ends
-		}
-		return fmt.Sprintf("spans %s ids, and a range names at most %d", ids, parse.MaxRange)
+		return fmt.Sprintf("exceeds the limit of %d ids", parse.MaxRange)
 	case m.Excess:
-		return "is not read, because the ranges before it in this document already name thousands of ids"
+		return "is ignored, because earlier ranges in this document already contain thousands of ids"
 	}
 	return ""
 }
@@ -48,5 +42,5 @@ func atEntry(e *corpus.Entry, message string) diag.Related {
 	return diag.Related{File: e.Register.Document.File, Span: e.Mention.Span, Message: message}
 }
 
-// mostPlaces bounds the other places that one finding shows.
+// mostPlaces limits the related places of a finding.
 const mostPlaces = 10

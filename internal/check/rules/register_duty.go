@@ -18,11 +18,11 @@ func requiresCell(e *corpus.Entry) source.Span {
 	return e.Mention.Span
 }
 
-// notInForce are the standings of an id that binds nobody: not yet, or no more.
+// notInForce are the statuses of an id that doesn't apply yet, or no longer applies.
 var notInForce = []string{"planned", "pending", "proposed", "draft", "rejected", "superseded", "withdrawn", "deprecated", "retired"}
 
-// owed reports whether a duty is due: its id is in force, and the manifest has
-// written documents of its Since or later. Until then nobody had an occasion.
+// owed reports whether a duty is due: its id is in force, and a document has been written
+// in its phase or later.
 func owed(c *corpus.Corpus, e *corpus.Entry) bool {
 	standing, _, _ := strings.Cut(folded(e.Status), " ")
 	if slices.Contains(notInForce, strings.Trim(standing, ",;:")) {
@@ -38,7 +38,7 @@ func owed(c *corpus.Corpus, e *corpus.Entry) bool {
 	})
 }
 
-// dutiesMet are the duties of which a section, or one below it, has what they ask for.
+// dutiesMet returns the duties that a section meets, including its subsections.
 func dutiesMet(d *corpus.Document, s *parse.Section) map[string]bool {
 	i := sort.Search(len(d.Tables), func(i int) bool { return d.Tables[i].Span.Start >= s.Body.Start })
 	fences := d.Fences[sort.Search(len(d.Fences), func(i int) bool { return d.Fences[i].Span.Start >= s.Body.Start }):]

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -13,7 +12,7 @@ import (
 var registerUnmetDuty = &check.Rule{
 	Name:     "register/unmet-duty",
 	Severity: diag.Warning,
-	Summary:  "an id requires a table or a fence, and no section annotated with it has one",
+	Summary:  "an id requires a table or a code block, but no section annotated with it has one",
 	Part:     keepDuties,
 	Run: func(p *check.Pass) {
 		c := p.Corpus
@@ -28,14 +27,11 @@ var registerUnmetDuty = &check.Rule{
 		for _, r := range c.Registers {
 			for _, e := range r.Entries {
 				if c.Entry(e.ID) != e || ragged(e.Row) || !owed(c, e) {
-					continue // of two rows with one id the first counts
+					continue // only the first row of an id counts
 				}
 				for _, duty := range []string{"table", "fence"} {
-					if !strings.Contains(e.Requires, duty) {
-						continue
-					}
 					met := slices.ContainsFunc(sections[e], func(s dutySection) bool { return s.holds[duty] })
-					if !met {
+					if strings.Contains(e.Requires, duty) && !met {
 						p.Report(unmetDuty(c, e, duty, sections[e], cited[e]))
 					}
 				}
@@ -45,37 +41,28 @@ var registerUnmetDuty = &check.Rule{
 }
 
 func unmetDuty(c *corpus.Corpus, e *corpus.Entry, duty string, sections []dutySection, cited []diag.Related) *diag.Diagnostic {
-	doc := e.Register.Document
-	found := &diag.Diagnostic{
-		File: doc.File, Span: requiresCell(e), Target: e.ID + " " + duty, Paths: []string{"."},
-		Message: fmt.Sprintf("“%s” requires a %s, and no section is annotated with it", e.ID, duty),
-		Hint:    fmt.Sprintf("write (%s) after the heading of the section with the %s, or remove the requirement from the register", e.ID, duty),
-	}
+	what := strings.Replace(duty, "fence", "code block", 1)
+	found := diag.At(e.Register.Document.File, requiresCell(e), e.ID+" "+duty).About(".").
+		Say("“%s” requires a %s, but no section is annotated with this id", e.ID, what).
+		Help("add “(%s)” to the heading of the section with the %s, or remove the requirement from the register", e.ID, what)
 	if len(sections) == 0 {
 		found.Related = cited[:min(len(cited), mostPlaces)]
 		for _, d := range c.Documents {
-			if d.HidesText() { // the section can be there
-				found.Paths = append(found.Paths, d.Path)
+			if d.HidesText() { // the section may be in the hidden text
+				found.About(d.Path)
 			}
 		}
 		return found
 	}
-	found.Hint = fmt.Sprintf("add the %s to a section that the id stands for, or take the duty out of the register", duty)
-	found.Message = fmt.Sprintf("“%s” requires a %s, and none of the %d sections annotated with it has one", e.ID, duty, len(sections))
-	if len(sections) == 1 {
-		found.Message = fmt.Sprintf("“%s” requires a %s, and the one section annotated with it, %s, has none", e.ID, duty, inQuotes(sections[0].title))
+	for _, s := range sections[:min(len(sections), mostPlaces)] {
+		found.See(s.at.File, s.at.Span, "this section has no "+what)
 	}
-	for _, s := range sections {
-		if len(found.Related) < mostPlaces {
-			s.at.Message = fmt.Sprintf("annotated with %s, and there is no %s below", e.ID, duty)
-			found.Related = append(found.Related, s.at)
-		}
-	}
-	return found
+	return found.Say("“%s” requires a %s, but no section annotated with this id has one", e.ID, what).
+		Help("add the %s, or remove the requirement from the register", what)
 }
 
-// A dutySection is a section whose heading names an id with duties, and which of them it meets.
-// Without a title, it is only a place that names the id.
+// A dutySection is a section that is annotated with an id, and the duties that it meets.
+// Without a title, it is just a citation of the id.
 type dutySection struct {
 	entry *corpus.Entry
 	title string
@@ -83,8 +70,8 @@ type dutySection struct {
 	holds map[string]bool
 }
 
-// keepDuties keeps the sections of a part that ids with duties stand for. If an id has none,
-// one of the places that name it may be the section that lacks the annotation.
+// keepDuties keeps the annotated sections of ids that have duties. It also keeps their
+// citations, which show where an annotation may be missing.
 func keepDuties(p *check.Pass) {
 	for _, d := range p.Corpus.Documents {
 		for _, s := range d.Sections {

@@ -11,16 +11,12 @@ import (
 var reviewMalformedSignoffs = &check.Rule{
 	Name:     "review/malformed-signoffs",
 	Severity: diag.Error,
-	Summary:  "the file of sign-offs cannot be read, or names an item twice",
+	Summary:  "the sign-off file is invalid or lists an item twice",
 	Run: func(p *check.Pass) {
 		_, err := review.SignoffsOf(p.Corpus)
-		var fault *review.SignoffsError
-		if !errors.As(err, &fault) {
-			return
+		if fault, ok := errors.AsType[*review.SignoffsError](err); ok {
+			p.Report(diag.At(fault.File, fault.Span, "").Say("the sign-offs cannot be read: %s", fault.Message).
+				Help("correct this line; each line must contain one sign-off, as written by atelier review accept"))
 		}
-		p.Report(&diag.Diagnostic{
-			File: fault.File, Span: fault.Span, Message: "the sign-offs cannot be read: " + fault.Message,
-			Hint: "correct this line: the file has one sign-off per line, as atelier review accept writes it",
-		})
 	},
 }

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"fmt"
-
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
@@ -12,7 +10,7 @@ import (
 var roadmapUncoveredRequirement = &check.Rule{
 	Name:     "roadmap/uncovered-requirement",
 	Severity: diag.Warning,
-	Summary:  "a requirement is open though its phase is complete, or belongs to no phase",
+	Summary:  "a requirement has no phase, or is still open in a completed phase",
 	Run: func(p *check.Pass) {
 		l := check.Shared(p, ledger.Read)
 		if len(l.Phases) == 0 {
@@ -25,10 +23,10 @@ var roadmapUncoveredRequirement = &check.Rule{
 				named[r.ID], naming[phase] = true, true
 			}
 		}
-		reported := map[*corpus.Entry]bool{} // an entry may be one of a range of ids
+		reported := map[*corpus.Entry]bool{} // one entry can be a range of ids
 		for _, r := range l.Requirements {
 			if l.Requirement(r.ID) != r || reported[r.Entry] {
-				continue // a second row of one id is for register/duplicate-id
+				continue // only the first row of an id counts
 			}
 			if found := uncovered(l, r, naming[r.Phase] && !named[r.ID]); found != nil {
 				reported[r.Entry] = true
@@ -38,31 +36,23 @@ var roadmapUncoveredRequirement = &check.Rule{
 	},
 }
 
-// uncovered is the finding of a requirement that no phase covers, nil where one
-// does. unnamed says that the row of its phase names requirements, but no row
-// names this one.
+// uncovered returns a finding if no phase covers a requirement. unnamed means that the row
+// of its phase lists other requirements, but no row lists this one.
 func uncovered(l *ledger.Ledger, r *ledger.Requirement, unnamed bool) *diag.Diagnostic {
-	document := r.Register.Document
-	found := &diag.Diagnostic{
-		File: document.File, Span: r.Mention.Span, Target: r.ID,
-	}
+	found := diag.At(r.Register.Document.File, r.Mention.Span, r.ID)
 	switch {
 	case r.Place.Phase == 0:
-		found.Message = fmt.Sprintf("%s belongs to no phase", r.ID)
-		found.Hint = "write its milestone and phase, such as v0.4 P2"
+		found.Say("%s isn't assigned to a phase", r.ID).Help("add its milestone and phase, such as v0.4 P2")
 	case r.Phase == nil:
-		found.Message = fmt.Sprintf("%s belongs to %s, which the roadmap does not have", r.ID, r.Since)
-		found.Hint = "give it to a phase of the roadmap"
 		found.Span = r.Cell("phase", "since")
+		found.Say("%s is assigned to %s, which isn't in the roadmap", r.ID, r.Since).Help("assign it to a phase in the roadmap")
 	case r.Phase.Done() && !r.Met():
-		found.Message = fmt.Sprintf("%s is “%s”, but its phase %s is complete", r.ID, r.Status, r.Since)
-		found.Hint = "meet it, give it to a later phase, or set the phase back"
 		found.Span = r.Cell("status")
-		found.Related = []diag.Related{{File: l.Roadmap.File, Span: r.Phase.StatusSpan, Message: "the status of the phase"}}
+		found.Say("%s is “%s”, but its phase %s is complete", r.ID, r.Status, r.Since).
+			Help("complete the requirement, move it to a later phase, or reopen the phase").See(l.Roadmap.File, r.Phase.StatusSpan, "the phase's status")
 	case unnamed:
-		found.Message = fmt.Sprintf("%s belongs to %s, whose row in the roadmap does not name it", r.ID, r.Since)
-		found.Hint = "add it to the ids of the row"
-		found.Related = []diag.Related{{File: l.Roadmap.File, Span: r.Phase.NumberSpan, Message: "the row of the phase"}}
+		found.Say("%s is assigned to %s, but the roadmap doesn't list it there", r.ID, r.Since).
+			Help("add the id to the phase's row").See(l.Roadmap.File, r.Phase.NumberSpan, "the phase's row")
 	default:
 		return nil
 	}

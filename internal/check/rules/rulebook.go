@@ -1,53 +1,41 @@
 package rules
 
 import (
-	"strings"
+	"cmp"
 
+	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/internal/source"
 )
 
-// A rulebook is a document that defines numbered principles: the
-// first-principles of a domain, or the core document. What its headings must
-// look like is the same for both.
+// A rulebook is a document that defines numbered principles: a domain's first principles,
+// or the core document. The same rules apply to the headings of both.
 type rulebook struct {
 	file *source.File
 	// domain is nil for the core document.
 	domain *corpus.Domain
 	defs   []*parse.Definition
-	// extent is what there is to cite: "P1 to P10".
-	extent string
 }
 
-// rulebooks are the core document, if the corpus or part has it, and the domains.
-func rulebooks(c *corpus.Corpus) []*rulebook {
-	var out []*rulebook
-	if c.Core != nil && c.Has(c.Core) {
-		out = append(out, coreBook(c))
+// eachBook checks the core document and the first principles of each domain.
+func eachBook(rule func(*check.Pass, *rulebook)) func(*check.Pass) {
+	return func(p *check.Pass) {
+		if c := p.Corpus; c.Core != nil && c.Has(c.Core) {
+			rule(p, coreBook(c))
+		}
+		for _, d := range p.Corpus.Domains {
+			rule(p, domainBook(d))
+		}
 	}
-	for _, d := range c.Domains {
-		out = append(out, domainBook(d))
-	}
-	return out
 }
 
 func coreBook(c *corpus.Corpus) *rulebook {
-	book := &rulebook{file: c.Core.File}
-	for _, core := range c.Cores {
-		book.defs = append(book.defs, core.Definition)
-	}
-	book.measure()
-	return book
+	return &rulebook{c.Core.File, nil, source.Map(c.Cores, func(core *corpus.Core) *parse.Definition { return core.Definition })}
 }
 
 func domainBook(d *corpus.Domain) *rulebook {
-	book := &rulebook{file: d.First.File, domain: d}
-	for _, p := range d.Principles {
-		book.defs = append(book.defs, p.Definition)
-	}
-	book.measure()
-	return book
+	return &rulebook{d.First.File, d, source.Map(d.Principles, func(p *corpus.Principle) *parse.Definition { return p.Definition })}
 }
 
 // citedBooks are the domains whose principles a corpus or part cites.
@@ -61,45 +49,13 @@ func citedBooks(c *corpus.Corpus) map[*corpus.Domain]*rulebook {
 	return books
 }
 
-// paths has the document.
-func (b *rulebook) paths() []string { return []string{b.file.Path} }
-
 // id is the id of a principle with a number.
 func (b *rulebook) id(number int) string { return b.defs[0].IDOf(number) }
 
-// owner is who the numbers belong to: "messaging", "the core document".
-func (b *rulebook) owner() string {
-	if b.domain == nil {
-		return "the core document"
+// extentOf describes a list of definitions: "none", "P1", "P1 and P2", or "P1 to P9".
+func extentOf(defs []*parse.Definition) string {
+	if len(defs) > 2 {
+		return defs[0].ID + " to " + defs[len(defs)-1].ID
 	}
-	return b.domain.Name
-}
-
-// span is "P3", "P3 and P4" or "P3 to P9".
-func (b *rulebook) span(first, last int) string {
-	switch last - first {
-	case 0:
-		return b.id(first)
-	case 1:
-		return b.id(first) + " and " + b.id(last)
-	}
-	return b.id(first) + " to " + b.id(last)
-}
-
-// measure sets the extent.
-func (b *rulebook) measure() {
-	b.extent = "none"
-	if len(b.defs) == 0 {
-		return
-	}
-	first, last := b.defs[0].Number, b.defs[0].Number
-	for _, def := range b.defs {
-		first, last = min(first, def.Number), max(last, def.Number)
-	}
-	b.extent = b.span(first, last)
-}
-
-// titleKey is what two titles that differ in case or spacing have in common.
-func titleKey(title string) string {
-	return strings.ToLower(source.OneLine(title))
+	return cmp.Or(source.List(source.Map(defs, func(def *parse.Definition) string { return def.ID }), "and"), "none")
 }

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -35,12 +34,12 @@ var siteAddressTaken = &check.Rule{
 		for _, clash := range p.Corpus.Addresses().Clashes() {
 			switch {
 			case clash.Alias != "":
-				if p.Corpus.HoldsDomains() { // other sites know where their aliases start
+				if p.Corpus.HoldsDomains() { // other site generators have their own rules for aliases
 					takenAlias(p, clash)
 				}
 			case clash.Document == nil:
 				movedFile(p, clash, links[clash.File])
-			case documents[strings.ToLower(clash.Document.Path)] == 1: // of more speaks source/case-collision
+			case documents[strings.ToLower(clash.Document.Path)] == 1: // paths that differ only in case have their own finding
 				movedDocument(p, clash)
 			}
 		}
@@ -54,37 +53,30 @@ type linkedFile struct {
 	span source.Span
 }
 
-// takenAlias reports an alias that leads nowhere, because the site has something else there.
+// takenAlias reports an alias whose address is already in use.
 func takenAlias(p *check.Pass, clash corpus.AddressClash) {
 	for _, alias := range aliasesOf(clash.Document) {
 		if page, ok := parse.AliasPage(alias.text); !ok || page != clash.Wanted || alias.text != clash.Alias {
 			continue
 		}
-		p.Report(&diag.Diagnostic{
-			File: clash.Document.File, Span: alias.span, Target: clash.Alias, Severity: diag.Error,
-			Message: fmt.Sprintf("the alias “%s” leads nowhere: at “%s” the site has %s", clash.Alias, clash.Wanted, clash.By),
-			Hint:    "an alias is the path that a document had before: correct it, or take it out",
-		})
+		found := diag.At(clash.Document.File, alias.span, clash.Alias).
+			Say("the alias “%s” has no effect, because “%s” is already used by %s", clash.Alias, clash.Wanted, clash.By)
+		found.Severity = diag.Error
+		p.Report(found.Help("use the document's old path, or remove the alias"))
 		return
 	}
 }
 
 func movedDocument(p *check.Pass, clash corpus.AddressClash) {
 	d := clash.Document
-	p.Report(&diag.Diagnostic{
-		File: d.File, Span: d.TitleSpan, Target: d.Path,
-		Message: fmt.Sprintf("this document is published at “%s”: at “%s” the site has %s", clash.Got, clash.Wanted, clash.By),
-		Hint:    "rename the document, so that its address follows from its path",
-	})
+	p.Report(diag.At(d.File, d.TitleSpan, d.Path).Help("rename the document so that its URL can match its path").
+		Say("this document is published at “%s”, because “%s” is already used by %s", clash.Got, clash.Wanted, clash.By))
 }
 
 // movedFile reports a file at the first link to it.
 func movedFile(p *check.Pass, clash corpus.AddressClash, link linkedFile) {
-	p.Report(&diag.Diagnostic{
-		File: link.from, Span: link.span, Target: clash.File,
-		Message: fmt.Sprintf("the file “%s” is published at “%s”: at its own address the site has %s", clash.File, clash.Got, clash.By),
-		Hint:    "rename the file, so that its address follows from its path",
-	})
+	p.Report(diag.At(link.from, link.span, clash.File).Help("rename the file so that its URL can match its path").
+		Say("the file “%s” is published at “%s”, because its own path is already used by %s", clash.File, clash.Got, clash.By))
 }
 
 // placed is a text of the front matter and its place.
@@ -99,20 +91,9 @@ func aliasesOf(d *corpus.Document) []placed {
 	if !ok {
 		return nil
 	}
-	var texts []string
-	switch value := d.Front.Values["aliases"].(type) {
-	case string:
-		texts = []string{value}
-	case []any:
-		for _, item := range value {
-			if text, ok := item.(string); ok {
-				texts = append(texts, text)
-			}
-		}
-	}
 	var out []placed
 	at := key.End
-	for _, text := range texts {
+	for _, text := range d.Aliases() {
 		i := strings.Index(d.File.Slice(source.Span{Start: at, End: d.Front.Span.End}), text)
 		if i < 0 || text == "" {
 			continue // written with escapes

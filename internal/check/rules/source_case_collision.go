@@ -8,15 +8,10 @@ import (
 var sourceCaseCollision = &check.Rule{
 	Name:     "source/case-collision",
 	Severity: diag.Error,
-	Summary:  "two paths differ only in upper and lower case",
+	Summary:  "two paths differ only in capitalization",
 	Run: func(p *check.Pass) {
-		for _, problem := range p.Corpus.Problems() {
-			if problem.Rule != "source/case-collision" {
-				continue
-			}
-			d := *problem
-			d.Paths = []string{problem.Target}
-			p.Report(&d)
+		for _, found := range p.Forward() {
+			found.About(found.Target)
 		}
 	},
 }

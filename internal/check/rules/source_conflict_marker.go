@@ -9,5 +9,5 @@ var sourceConflictMarker = &check.Rule{
 	Name:     "source/conflict-marker",
 	Severity: diag.Error,
 	Summary:  "a merge conflict isn't resolved",
-	Part:     func(p *check.Pass) { forwardUnread(p, "source/conflict-marker") },
+	Part:     forward,
 }

@@ -8,6 +8,6 @@ import (
 var sourceInvalidUTF8 = &check.Rule{
 	Name:     "source/invalid-utf8",
 	Severity: diag.Error,
-	Summary:  "a file is not UTF-8 text",
-	Run:      func(p *check.Pass) { forwardUnread(p, "source/invalid-utf8") },
+	Summary:  "a file isn't valid UTF-8",
+	Run:      forward,
 }

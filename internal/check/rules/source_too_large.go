@@ -9,5 +9,5 @@ var sourceTooLarge = &check.Rule{
 	Name:     "source/too-large",
 	Severity: diag.Error,
 	Summary:  "a file or line is too long",
-	Run:      func(p *check.Pass) { forwardUnread(p, "source/too-large") },
+	Run:      forward,
 }

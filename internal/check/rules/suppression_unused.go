@@ -1,10 +1,10 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 
 	"atelier/internal/check"
+	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/source"
 )
@@ -14,35 +14,26 @@ var suppressionUnused = &check.Rule{
 	Severity: diag.Warning,
 	Summary:  "an ignore comment has no effect",
 	Late:     true,
-	Run: func(p *check.Pass) {
-		for _, d := range p.Corpus.Documents {
-			for _, ig := range d.Ignores {
-				if ig.Reason == "" || p.Silences(ig) || !p.Ran(ig.Rule) {
-					continue // suppression/malformed reports old names, and the rule may be off
-				}
-				if d.HidesText() {
-					continue // what is hidden raises nothing
-				}
-				p.Report(&diag.Diagnostic{
-					File: d.File, Span: ig.RuleSpan, Target: ig.Rule,
-					Message: fmt.Sprintf("this comment has no effect: %s finds nothing here", ig.Rule),
-					Hint:    "remove the comment, or move it directly before the paragraph, list, or table",
-					Fix:     removeComment(d.File, ig.Span),
-				})
+	Run: eachDocument(func(p *check.Pass, d *corpus.Document) {
+		for _, ig := range d.Ignores {
+			// The comment may still be needed if its rule didn't run or can't see the text.
+			if ig.Reason != "" && !p.Silences(ig) && p.Ran(ig.Rule) && !d.HidesText() {
+				found := diag.At(d.File, ig.RuleSpan, ig.Rule).Say("this comment has no effect: %s finds nothing here", ig.Rule).
+					Help("remove the comment, or move it directly before the paragraph, list, or table")
+				p.Report(removeComment(found, ig.Span))
 			}
 		}
-	},
+	}),
 }
 
-// partsBlocks reports whether a comment may keep apart what stands around it: two
-// lists, or a list and code.
+// partsBlocks reports whether a comment may separate two lists, or a list and a code block.
 func partsBlocks(file *source.File, span source.Span) bool {
 	below := strings.TrimLeft(file.From(span.End), "\n")
 	return below != "" && strings.ContainsRune(" \t-*+0123456789", rune(below[0]))
 }
 
-// linesOf is the lines of a span that is all they hold, with one blank line
-// after them where another stands before; else the span.
+// linesOf extends a span that fills its lines to include the newline. If there are blank
+// lines on both sides, it includes one of them.
 func linesOf(file *source.File, span source.Span) source.Span {
 	first, last := file.LineSpan(file.Line(span.Start)), file.LineSpan(file.Line(span.End))
 	if first.Start != span.Start || last.End != span.End {

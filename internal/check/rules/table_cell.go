@@ -29,21 +29,13 @@ type tableCell struct {
 
 func (c *tableCell) text() string { return source.OneLine(c.Prose.Text) }
 
-// place is the text of the cell, or the place for it.
-func (c *tableCell) place() source.Span {
-	if c.Prose.Text == "" {
-		return c.Span
-	}
-	return c.Prose.Span(0, len(c.Prose.Text))
-}
-
-// check is what is wrong with the cell, or nil.
+// check returns the finding for an invalid cell, or nil.
 func (c *tableCell) check() *diag.Diagnostic {
 	text := c.text()
 	if c.valid() || text == "" && !c.column.Filled {
 		return nil
 	}
-	found := &diag.Diagnostic{Span: c.place(), Target: text, Hint: c.column.Help}
+	found := diag.At(c.table.Document.File, cellSpan(c.Block), text).Help("%s", c.column.Help)
 	if text == "" {
 		c.empty(found)
 		return found
@@ -94,10 +86,7 @@ func (c *tableCell) suggest(found *diag.Diagnostic, right string, safe bool) {
 		return
 	}
 	found.Message += fmt.Sprintf("; did you mean “%s”?", right)
-	found.Fix = &diag.Fix{
-		Title: fmt.Sprintf("write “%s”", right), Safe: safe && !holdsRemark(c.table.Document.File, c.Block),
-		Edits: []diag.Edit{intoCell(c.table.Document.File, c.Block, right)},
-	}
+	fillCell(found, c.Block, right).SafeIf(safe && !holdsRemark(found.File, c.Block))
 }
 
 // explainPrinciple suggests the principle with the title in the cell.
@@ -152,7 +141,7 @@ func generates(cfg *config.Config, name string) string {
 	return ""
 }
 
-// empty completes the finding for an empty cell. A row without any text can go.
+// empty completes the finding for an empty cell. A completely empty row can be removed.
 func (c *tableCell) empty(found *diag.Diagnostic) {
 	about := ""
 	for _, cell := range c.row.Cells {
@@ -160,13 +149,13 @@ func (c *tableCell) empty(found *diag.Diagnostic) {
 			break
 		}
 	}
-	found.Message, found.Target = fmt.Sprintf("empty cell “%s” for %s", c.column.Name, inQuotes(about)), about
+	found.Message, found.Target = fmt.Sprintf("the “%s” cell is empty for %s", c.column.Name, inQuotes(about)), about
 	if about != "" {
 		return
 	}
 	found.Message, found.Hint = "the row is empty", "remove the row"
 	if strings.Trim(c.table.Document.File.Slice(c.row.Text), "| \t") == "" {
-		found.Fix = &diag.Fix{Title: "remove the row", Safe: true, Edits: []diag.Edit{removeRow(c.table.Document.File, c.row)}}
+		found.Correct("remove the row", rowLine(found.File, c.row), "")
 	}
 }
 
@@ -198,13 +187,13 @@ func (c *tableCell) valid() bool {
 	case corpus.RegisterID:
 		return len(c.Mentions) > 0 && c.Mentions[0].Kind == parse.IDMention && c.Mentions[0].Start == 0
 	case corpus.AntiPatternID:
-		return isAntiPatternID(text) && c.checks.corpus.SlugDomain(text) != ""
+		return antiPatternID.MatchString(text) && c.checks.corpus.SlugDomain(text) != ""
 	}
 	return text != ""
 }
 
-// missingDeliverable is the first file of a complete phase that doesn't exist, or nil. Links are for
-// link/dangling.
+// missingDeliverable returns the first missing file of a completed phase, or nil. A broken
+// link has its own finding.
 func (c *tableCell) missingDeliverable() *ledger.Deliverable {
 	if phase := c.checks.phases[c.row]; phase != nil && phase.Done() {
 		for _, d := range phase.Deliverables {
@@ -251,13 +240,13 @@ func (c *tableCell) wrong() string {
 	case corpus.CorePrinciples:
 		return "isn't a core principle"
 	case corpus.QualifiedPrinciples:
-		return "isn't a principle with the name of its domain"
+		return "doesn't name a domain and a principle"
 	case corpus.DocumentReference:
 		return "isn't a document"
 	case corpus.ListedDocument:
 		return "doesn't exist"
 	case corpus.Phase:
-		return "isn't a milestone with a phase"
+		return "isn't a valid milestone and phase"
 	case corpus.Words:
 		return "isn't “" + strings.Join(c.column.Words, "” or “") + "”"
 	case corpus.AntiPatternID:
@@ -266,7 +255,7 @@ func (c *tableCell) wrong() string {
 	return "isn't a principle"
 }
 
-// values are those of the cell in a unique column. Each has the scope in which it is unique.
+// values returns the keys of a cell in a unique column. Each key includes its scope.
 func (c *tableCell) values() []string {
 	switch text := c.text(); c.column.Type {
 	case corpus.OwnPrinciple:
@@ -315,16 +304,7 @@ func unknownWords(text string, known []string) []string {
 	return out
 }
 
-// isAntiPatternID reports whether an id is lower-case words joined by hyphens.
-func isAntiPatternID(id string) bool {
-	words := strings.Split(id, "-")
-	for _, word := range words {
-		if word == "" || strings.ContainsFunc(word, func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') }) {
-			return false
-		}
-	}
-	return len(words) > 1
-}
+var antiPatternID = regexp.MustCompile(`^[a-z0-9]+(?:-[a-z0-9]+)+$`)
 
 var sinceForm = regexp.MustCompile(`^[vV]?\.?(\d+(?:\.\d+){1,2})[\s,/·-]*(?:[pP](?:hase)?\s*(\d+))?$`)
 

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -34,19 +33,16 @@ func (t *tableChecks) order(table *corpus.Table) {
 		if row.Number >= before.Number {
 			continue
 		}
-		t.report(table.Schema.Rule(corpus.RowOrder), d, &diag.Diagnostic{
-			Span: row.Span, Target: row.Text,
-			Message: fmt.Sprintf("the row of %s is below the row of %s", row.Text, before.Text),
-			Hint:    "put the rows in the order of the principles",
-			Related: []diag.Related{{File: d.File, Span: before.Span, Message: "the row of " + before.Text}},
-			Fix:     &diag.Fix{Title: "sort the rows", Safe: true, Edits: []diag.Edit{sortRows(d.File, rows)}},
-		})
+		span, sorted := sortRows(d.File, rows)
+		t.report(table.Schema.Rule(corpus.RowOrder), diag.At(d.File, row.Span, row.Text).
+			Say("the row for %s comes after the row for %s", row.Text, before.Text).Help("sort the rows by principle number").
+			See(d.File, before.Span, "the row for "+before.Text).Correct("sort the rows", span, sorted))
 		return
 	}
 }
 
 // sortRows sorts rows by their principles. Other lines between them keep their places.
-func sortRows(file *source.File, rows []numberedRow) diag.Edit {
+func sortRows(file *source.File, rows []numberedRow) (source.Span, string) {
 	sorted := slices.Clone(rows)
 	slices.SortStableFunc(sorted, func(a, b numberedRow) int { return a.principle.Number - b.principle.Number })
 	span := source.Span{Start: rows[0].Span.Start, End: rows[len(rows)-1].Span.End}
@@ -57,5 +53,5 @@ func sortRows(file *source.File, rows []numberedRow) diag.Edit {
 		text.WriteString(file.Slice(sorted[i].Span))
 		at = row.Span.End
 	}
-	return diag.Edit{File: file, Span: span, Text: text.String()}
+	return span, text.String()
 }

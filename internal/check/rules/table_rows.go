@@ -8,8 +8,28 @@ import (
 	"atelier/internal/source"
 )
 
-// ragged reports whether cells of a row are lost or missing. Its cells may then
-// stand in the wrong columns, which is a fault of its own.
+// cellSpan returns the text of a cell, or the place for it.
+func cellSpan(cell *parse.Block) source.Span {
+	if cell.Prose.Text == "" {
+		return cell.Span
+	}
+	return cell.Prose.Span(0, len(cell.Prose.Text))
+}
+
+// holdsRemark reports whether replacing a cell would lose a comment, a link, or code.
+func holdsRemark(file *source.File, cell *parse.Block) bool {
+	return strings.ContainsAny(file.Slice(cell.Span), "<[`")
+}
+
+// fillCell adds a possible fix that replaces the content of a cell.
+func fillCell(found *diag.Diagnostic, cell *parse.Block, text string) *diag.Diagnostic {
+	if cell.Span.Len() == 0 {
+		return found.Suggest("add “"+text+"”", cell.Span, text+" ")
+	}
+	return found.Suggest(changeTo(text), cell.Span, text)
+}
+
+// ragged reports whether a row has too many or too few cells, so its columns are unreliable.
 func ragged(row *parse.Row) bool { return row.Missing > 0 || row.Lost.Len() > 0 }
 
 // sameRow reports whether two rows of a file differ only in spaces.
@@ -18,22 +38,18 @@ func sameRow(file *source.File, a, b *parse.Row) bool {
 	return letters(a) == letters(b)
 }
 
-// folded is text with single spaces and in lower case.
-func folded(text string) string { return strings.ToLower(source.OneLine(text)) }
-
-// removeRow is the edit that takes the line of a row out.
-func removeRow(file *source.File, row *parse.Row) diag.Edit {
+// rowLine returns a row with its newline, so that a fix can remove it.
+func rowLine(file *source.File, row *parse.Row) source.Span {
 	span := row.Span
 	if span.End < file.Size() {
 		span.End++
 	} else if span.Start > 0 {
 		span.Start--
 	}
-	return diag.Edit{File: file, Span: span}
+	return span
 }
 
-// rowLead is what stands before the first bar of a row: the marks of a quote, or
-// the indent of a list.
+// rowLead returns the quote markers and indentation before a row.
 func rowLead(file *source.File, line source.Span) string {
 	text := file.Slice(line)
 	return text[:len(text)-len(strings.TrimLeft(text, " \t>"))]

@@ -1,7 +1,7 @@
 package rules
 
 import (
-	"fmt"
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -39,13 +39,15 @@ var (
 	violationUncoveredPrinciple = tableRule("violation/uncovered-principle", diag.Warning, "a principle has no violation")
 )
 
-// tableRule is a rule that reports the findings with its name.
-func tableRule(name string, severity diag.Severity, summary string) *check.Rule {
-	return &check.Rule{Name: name, Severity: severity, Summary: summary, Part: func(p *check.Pass) {
-		for _, d := range check.Shared(p, checkTables).found[name] {
-			p.Report(d)
-		}
-	}}
+func tableRule(n string, s diag.Severity, m string) *check.Rule {
+	return &check.Rule{Name: n, Severity: s, Summary: m, Part: fromSchema}
+}
+
+// fromSchema is a rule whose findings come from the table schemas in [corpus.Schemas].
+func fromSchema(p *check.Pass) {
+	for _, d := range check.Shared(p, checkTables).found[p.Name()] {
+		p.Report(d)
+	}
 }
 
 // tableChecks compares tables with their schemas.
@@ -85,11 +87,6 @@ func (t *tableChecks) readWhole(c *corpus.Corpus) {
 	for _, phase := range ledger.Read(c).Phases {
 		t.phases[phase.Row] = phase
 	}
-	for _, d := range c.Whole().Domains {
-		for _, p := range d.Principles {
-			t.titled[d.Path+" "+folded(p.Title)] = p
-		}
-	}
 	for _, d := range c.Whole().Documents {
 		if d.Row == nil {
 			t.unlisted[d.Title], t.unlisted[strings.ToLower(d.Path)] = d, d
@@ -100,8 +97,7 @@ func (t *tableChecks) readWhole(c *corpus.Corpus) {
 	}
 }
 
-func (t *tableChecks) report(rule string, d *corpus.Document, found *diag.Diagnostic) {
-	found.File = d.File
+func (t *tableChecks) report(rule string, found *diag.Diagnostic) {
 	t.found[rule] = append(t.found[rule], found)
 }
 
@@ -113,7 +109,7 @@ func (t *tableChecks) document(d *corpus.Document) {
 		}
 		tables := d.TablesOf(s.Name)
 		if len(tables) > 0 && s.Columns[0].Type == corpus.OwnPrinciple && len(d.Domain.Principles) == 0 {
-			continue // principle/none-defined reports it
+			continue // a domain without principles has its own finding
 		}
 		if !t.unread(d, s) && len(tables) == 0 && t.requires(d, s) {
 			t.missingTable(d, s)
@@ -139,11 +135,8 @@ func (t *tableChecks) requires(d *corpus.Document, s *corpus.Schema) bool {
 }
 
 func (t *tableChecks) missingTable(d *corpus.Document, s *corpus.Schema) {
-	t.report(s.Rule(corpus.MissingTable), d, &diag.Diagnostic{
-		Span: missingTablePlace(d, s.Heading), Paths: []string{d.Path},
-		Message: fmt.Sprintf("%s has no %s", inQuotes(titleOrPath(d)), s.Title),
-		Hint:    fmt.Sprintf("add a table with the header “%s”", s.Header()),
-	})
+	t.report(s.Rule(corpus.MissingTable), diag.At(d.File, missingTablePlace(d, s.Heading), "").About(d.Path).
+		Say("%s has no %s", inQuotes(cmp.Or(d.Title, d.Path)), s.Title).Help("add a table with the header “%s”", s.Header()))
 }
 
 // missingTablePlace is where a document should have a table: the section with a heading about it, or
@@ -166,15 +159,9 @@ func (t *tableChecks) unread(d *corpus.Document, s *corpus.Schema) bool {
 		}
 		found = true
 		name, cell := s.Columns[0].Name, table.Header[0]
-		t.report(s.Rule(corpus.MissingTable), d, &diag.Diagnostic{
-			Span: cell.Span, Target: name,
-			Message: fmt.Sprintf("atelier doesn't read this %s because its first column is %s, not “%s”", s.Title, inQuotes(cell.Prose.Text), name),
-			Hint:    fmt.Sprintf("name the first column “%s”", name),
-			Fix: &diag.Fix{
-				Title: fmt.Sprintf("write “%s”", name), Safe: s.Required != 0 && corpus.NearName(table.Name(0), name),
-				Edits: []diag.Edit{intoCell(d.File, cell, name)},
-			},
-		})
+		wrong := diag.At(d.File, cell.Span, name).Help("rename the first column to “%s”", name).
+			Say("atelier doesn't read this %s because its first column is %s, not “%s”", s.Title, inQuotes(cell.Prose.Text), name)
+		t.report(s.Rule(corpus.MissingTable), fillCell(wrong, cell, name).SafeIf(s.Required != 0 && corpus.NearName(table.Name(0), name)))
 	}
 	return found
 }
@@ -217,21 +204,15 @@ func (t *tableChecks) columns(table *corpus.Table) {
 		if column.In(table.Table) >= 0 {
 			continue
 		}
-		found := &diag.Diagnostic{
-			Span: table.Header[0].Span, Target: column.Name,
-			Message: fmt.Sprintf("the %s has no column “%s”", s.Title, column.Name),
-			Hint:    fmt.Sprintf("the header is “%s”", s.Header()),
-		}
+		found := diag.At(d.File, table.Header[0].Span, column.Name).Say("the %s has no “%s” column", s.Title, column.Name).Help("use the header “%s”", s.Header())
 		if at := t.misnamed(table, column); at > 0 {
 			cell := table.Header[at]
 			found.Span = cell.Span
-			found.Message = fmt.Sprintf("the column %s must be named “%s”", inQuotes(cell.Prose.Text), column.Name)
-			found.Hint = fmt.Sprintf("name it “%s”", column.Name)
-			found.Fix = &diag.Fix{Title: fmt.Sprintf("write “%s”", column.Name), Edits: []diag.Edit{intoCell(d.File, cell, column.Name)}}
+			fillCell(found, cell, column.Name).Say("the column %s must be named “%s”", inQuotes(cell.Prose.Text), column.Name).Help("rename the column")
 		} else if !column.Required {
 			continue
 		}
-		t.report(s.Rule(corpus.MissingColumn), d, found)
+		t.report(s.Rule(corpus.MissingColumn), found)
 	}
 }
 
@@ -251,7 +232,7 @@ func (t *tableChecks) misnamed(table *corpus.Table, column *corpus.Column) int {
 }
 
 // fills reports whether all cells of a column have a value of the right type. A version alone can mean
-// something else than a phase.
+// something other than a phase.
 func (t *tableChecks) fills(table *corpus.Table, at int, column *corpus.Column) bool {
 	values := 0
 	for _, row := range table.Rows {
@@ -270,16 +251,15 @@ func (t *tableChecks) fills(table *corpus.Table, at int, column *corpus.Column) 
 
 // row checks the cells of a row.
 func (t *tableChecks) row(table *corpus.Table, row *parse.Row) {
-	d := table.Document
 	for i := range table.Schema.Columns {
 		cell := &tableCell{checks: t, table: table, row: row, column: &table.Schema.Columns[i]}
 		if cell.Block = table.Cell(row, cell.column.Name); cell.Block == nil {
 			continue
 		}
 		if found := cell.check(); found != nil && cell.column.Rule != "" {
-			t.report(cell.column.Rule, d, found)
+			t.report(cell.column.Rule, found)
 			if i == 0 {
-				return // the row is about nothing
+				return // the other cells can't be checked without the first one
 			}
 		}
 		if cell.column.Unique {
@@ -297,18 +277,13 @@ func (t *tableChecks) unique(cell *tableCell) {
 			continue
 		}
 		d, s := cell.table.Document, cell.table.Schema
-		found := &diag.Diagnostic{
-			Span: cell.place(), Target: cell.text(),
-			Message: fmt.Sprintf("%s has two rows in the %s", inQuotes(cell.text()), s.Title),
-			Hint:    "keep one of the two rows, or correct one of them",
-			Related: []diag.Related{{File: first.table.Document.File, Span: first.place(), Message: "the first row"}},
-		}
+		found := diag.At(d.File, cellSpan(cell.Block), cell.text()).Say("%s has two rows in the %s", inQuotes(cell.text()), s.Title).
+			Help("remove or correct one of the rows").See(first.table.Document.File, cellSpan(first.Block), "the first row")
 		if d == first.table.Document && sameRow(d.File, first.row, cell.row) {
-			found.Hint = "remove the second row, because the rows are equal"
-			found.Fix = &diag.Fix{Title: "remove the row", Safe: true, Edits: []diag.Edit{removeRow(d.File, cell.row)}}
+			found.Help("remove the duplicate row").Correct("remove the row", rowLine(d.File, cell.row), "")
 		}
-		t.report(s.Rule(corpus.DuplicateRow), d, found)
-		return // a range of ids can have several
+		t.report(s.Rule(corpus.DuplicateRow), found)
+		return // one finding for a whole range of ids
 	}
 }
 
@@ -325,10 +300,7 @@ func (t *tableChecks) missingRows(d *corpus.Document, s *corpus.Schema, tables [
 	}
 	header := tables[0].Header[0].Span
 	if rows == 0 {
-		t.report(s.Rule(corpus.MissingTable), d, &diag.Diagnostic{
-			Span: header, Message: fmt.Sprintf("the %s of %s has no rows", s.Title, inQuotes(titleOrPath(d))),
-			Hint: "add a row to the table",
-		})
+		t.report(s.Rule(corpus.MissingTable), diag.At(d.File, header, "").Say("the %s has no rows", s.Title).Help("add a row to the table"))
 		return
 	}
 	if !s.PerPrinciple.Holds(d) {
@@ -336,12 +308,8 @@ func (t *tableChecks) missingRows(d *corpus.Document, s *corpus.Schema, tables [
 	}
 	for _, p := range d.Domain.Principles {
 		if !found[p] {
-			t.report(s.Rule(corpus.MissingRow), d, &diag.Diagnostic{
-				Span: p.Section.Span, Target: p.ID(),
-				Message: fmt.Sprintf("%s has no row in the %s", inQuotes(fullName(p)), s.Title),
-				Hint:    fmt.Sprintf("add a row for %s", p.ID()),
-				Related: []diag.Related{{File: d.File, Span: header, Message: "the " + s.Title}},
-			})
+			t.report(s.Rule(corpus.MissingRow), diag.At(d.File, p.Section.Span, p.ID()).
+				Say("%s has no row in the %s", inQuotes(fullName(p)), s.Title).Help("add a row for %s", p.ID()).See(d.File, header, "the "+s.Title))
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"fmt"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -19,38 +18,28 @@ func (b *titleBook) report(w *wrongTitle) *diag.Diagnostic {
 		cited = b.domain.Short + " " + id
 	}
 	written, right := inQuotes(w.Text), w.of.quoted
-	d := &diag.Diagnostic{
-		File: from.File, Span: w.Span, Target: cited + " " + w.Text,
-		Message: fmt.Sprintf("%s is called %s here, but its title is %s", cited, written, right),
-		Hint:    "use the title from the heading",
-		Related: []diag.Related{{File: b.file, Span: w.of.TitleSpan, Message: fmt.Sprintf("%s is defined here", cited)}},
-		Fix:     b.retitle(w),
-	}
-	elsewhere := b.principles[w.Text]
-	switch {
+	d := diag.At(from.File, w.Span, cited+" "+w.Text).Say("%s is called %s here, but its title is %s", cited, written, right).
+		Help("use the title from the heading").See(b.file, w.of.TitleSpan, cited+" is defined here")
+	d.Fix = b.retitle(w)
+	const borrowed = "%s is the title of %s, not %s; %[3]s is %s"
+	switch elsewhere := b.principles[w.Text]; {
 	case w.other != nil:
 		other := b.id(w.other.Number)
-		d.Message = fmt.Sprintf("%s is cited as %s, which is the title of %s; that of %s is %s", cited, written, other, cited, right)
-		d.Hint = "correct the number, or the title if the number is right"
-		d.Related = append(d.Related, diag.Related{File: b.file, Span: w.other.TitleSpan, Message: fmt.Sprintf("%s is defined here", other)})
-		d.Fix = &diag.Fix{
-			Title: fmt.Sprintf("cite %s, whose title this is", other),
-			Edits: []diag.Edit{{File: from.File, Span: w.ref.Mention.Span, Text: other}},
-		}
+		d.Say(borrowed, written, other, cited, right).Help("correct either the number or the title").
+			See(b.file, w.other.TitleSpan, other+" is defined here").Suggest("cite "+other+", which has this title", w.ref.Mention.Span, other)
 	case elsewhere != nil:
-		d.Message = fmt.Sprintf("%s is cited as %s, which is the title of %s; that of %s is %s", cited, written, elsewhere.Name(), cited, right)
-		d.Hint = fmt.Sprintf("write “%s” if that is meant, or correct the title", elsewhere.Name())
+		d.Say(borrowed, written, elsewhere.Name(), cited, right).Help("cite “%s” instead, or correct the title", elsewhere.Name())
 	case len(w.of.same) > 1:
-		d.Hint = fmt.Sprintf("give %s and %s different titles first: both headings have this one", b.id(w.of.same[0].Number), b.id(w.of.same[1].Number))
+		d.Help("%s and %s have the same title; give them different titles first", b.id(w.of.same[0].Number), b.id(w.of.same[1].Number))
 		d.Fix = nil
 	}
 	return d
 }
 
-// retitle is the fix that writes the title of the heading, nil if the wrong one has
-// markup within. It is safe for a typo.
+// retitle returns the fix that copies the heading's title, or nil if the wrong title
+// contains markup. The fix is safe for a typo.
 func (b *titleBook) retitle(w *wrongTitle) *diag.Fix {
-	const longest = 300 // a longer one is no title, and would be written many times
+	const longest = 300 // limits the memory for fixes of a hostile title
 	if len(w.of.Title) > longest {
 		return nil
 	}
@@ -60,19 +49,19 @@ func (b *titleBook) retitle(w *wrongTitle) *diag.Fix {
 		return nil
 	}
 	return &diag.Fix{
-		Title: "write " + w.of.quoted, Edits: []diag.Edit{edit},
+		Title: "change it to " + w.of.quoted, Edits: []diag.Edit{edit},
 		Safe: corpus.NearTitle(w.Text, w.of.Title) && !goesOn(w.ref.Mention.Block.Prose, w.Claim) &&
 			!strings.ContainsFunc(replaced, func(r rune) bool { return !unicode.IsLetter(r) }), // one word has a typo
 	}
 }
 
-// words are those of a text that may wrap in a quote.
+// words puts a text on one line and removes its quote markers.
 func words(text string) string {
 	return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || r == '>' }), " ")
 }
 
-// titleEdit puts the right title in, changing no more than what differs, so that the line
-// breaks of a wrapped title stay. It also returns the words that it replaces.
+// titleEdit replaces only the part of a title that differs, so that a wrapped title keeps
+// its line breaks. It also returns the replaced text.
 func titleEdit(w *wrongTitle) (e diag.Edit, replaced string) {
 	written, right := w.Text, w.of.Title
 	head := 0
@@ -103,9 +92,8 @@ func titleEdit(w *wrongTitle) (e diag.Edit, replaced string) {
 	return diag.Edit{File: w.ref.From.File, Span: span, Text: text}, written[head : len(written)-tail]
 }
 
-// skipHeader reports whether a citation is in a header that derives from the
-// first-principles of another domain. derivation/wrong-base reports that, and the titles
-// can't be compared.
+// skipHeader reports whether a citation is in a header that derives from the wrong
+// document. Its numbers and titles can't be compared with this domain.
 func skipHeader(ref *corpus.Reference) bool {
 	h := ref.From.Header
 	if ref.Role != corpus.InHeader || h == nil || h.Base == nil || ref.From.Domain == nil {

@@ -14,9 +14,9 @@ import (
 // The two title-mismatch rules compare the titles that citations give with the
 // heading, which defines the title.
 
-// titles are what both rules know of the titles of a corpus.
+// titles is shared by both rules.
 type titles struct {
-	// given are the titles in the places where words after a number are always one.
+	// given has the citations in places where the words after a number must be the title.
 	given map[*parse.Mention]*corpus.Claim
 }
 
@@ -50,7 +50,7 @@ type titleBook struct {
 	*rulebook
 	*titles
 	principles principleTitles
-	byTitle    map[string][]*parse.Definition // by titleKey
+	byTitle    map[string][]*parse.Definition // by folded
 }
 
 // withTitle returns the definitions that have a title.
@@ -58,10 +58,10 @@ func (b *titleBook) withTitle(title string) []*parse.Definition {
 	if b.byTitle == nil {
 		b.byTitle = map[string][]*parse.Definition{}
 		for _, def := range b.defs {
-			b.byTitle[titleKey(def.Title)] = append(b.byTitle[titleKey(def.Title)], def)
+			b.byTitle[folded(def.Title)] = append(b.byTitle[folded(def.Title)], def)
 		}
 	}
-	return b.byTitle[titleKey(title)]
+	return b.byTitle[folded(title)]
 }
 
 // titled is a principle or core with its title as messages quote it, and all that have
@@ -72,7 +72,7 @@ type titled struct {
 	same   []*parse.Definition
 }
 
-// A wrongTitle is a citation that gives another title than the heading.
+// A wrongTitle is a citation whose title differs from the heading.
 type wrongTitle struct {
 	*corpus.Claim
 	ref *corpus.Reference
@@ -166,11 +166,11 @@ func (b *titleBook) wrong(def *parse.Definition, refs []*corpus.Reference) (out 
 		}
 	}
 	for _, w := range out {
-		stale[titleKey(w.Text)] = true
+		stale[folded(w.Text)] = true
 	}
 	known := func(text string) bool {
 		// One word in lower case may be a word of the sentence.
-		return b.principles[text] != nil || len(stale) > 0 && stale[titleKey(text)] && (strings.Contains(text, " ") || text != strings.ToLower(text))
+		return b.principles[text] != nil || len(stale) > 0 && stale[folded(text)] && (strings.Contains(text, " ") || text != strings.ToLower(text))
 	}
 	for _, ref := range prose {
 		claim := ref.Claim

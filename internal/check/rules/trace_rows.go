@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"atelier/internal/corpus"
-	"atelier/internal/diag"
 	"atelier/internal/parse"
 	"atelier/internal/source"
 )
@@ -21,17 +20,4 @@ func undefinedCore(d *corpus.Document, cores []*parse.Mention) bool {
 // fullName is "P4 Title".
 func fullName(p *corpus.Principle) string {
 	return p.ID() + strings.TrimRight(" "+source.OneLine(p.Title), " ")
-}
-
-// atTraceTable points at the header of a domain's trace table.
-func atTraceTable(d *corpus.Domain) diag.Related {
-	return diag.Related{File: d.First.File, Span: d.Trace.Table.Header[0].Span, Message: "the trace table"}
-}
-
-// titleOrPath is the title of a document, or its path without one.
-func titleOrPath(d *corpus.Document) string {
-	if d.Title != "" {
-		return d.Title
-	}
-	return d.Path
 }

@@ -1,50 +1,35 @@
 package rules
 
 import (
-	"fmt"
+	"slices"
 
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
 )
 
-// citesUndefined reports whether a reference is a citation by number of
-// something that its domain, or the core document, does not define. A path
-// with a number in it is left to link/missing-anchor.
+// citesUndefined reports whether a reference cites an undefined number. A path with a
+// number is checked as a link instead.
 func citesUndefined(ref *corpus.Reference, kind corpus.ReferenceKind) bool {
 	return ref.Kind == kind && ref.Status == corpus.Dangling && ref.Fault == corpus.NoAnchor && !ref.Generated &&
 		ref.Mention != nil && ref.Mention.Kind != parse.PathMention
 }
 
-// undefined is the finding about such a citation: an error where only a
-// citation may stand, a warning in prose, which may mean something else.
+// undefined returns the finding for such a citation. In prose, it is only a warning,
+// because the number may mean something else.
 func (b *rulebook) undefined(ref *corpus.Reference) *diag.Diagnostic {
-	m := ref.Mention
-	noun := "principle"
-	if b.domain == nil {
-		noun = "core principle"
+	noun, owner := "core principle", "the core document"
+	if b.domain != nil {
+		noun, owner = "principle", b.domain.Name
 	}
-	d := &diag.Diagnostic{
-		File: ref.From.File, Span: ref.Span, Target: ref.Text,
-		Message: fmt.Sprintf("there is no %s %s: %s has %s", noun, b.id(m.Number), b.owner(), b.extent),
-		Hint:    "use a number that exists",
-	}
+	d := diag.At(ref.From.File, ref.Span, ref.Text).Help("correct the number").
+		Say("there is no %s %s: %s has %s", noun, b.id(ref.Mention.Number), owner, extentOf(b.defs))
 	if n := len(b.defs); n > 0 {
-		last := b.defs[n-1]
-		d.Related = []diag.Related{{File: b.file, Span: last.Section.Span, Message: fmt.Sprintf("%s is the last one", b.id(last.Number))}}
+		d.See(b.file, b.defs[n-1].Section.Span, "the last "+noun)
 	}
-	if !strictRole(ref.Role) {
+	if !slices.Contains([]corpus.Role{corpus.InHeader, corpus.InHeading, corpus.InTrace, corpus.InViolation}, ref.Role) {
 		d.Severity = diag.Warning
-		d.Hint += ", or add the words to notCitations in the configuration if they cite nothing"
+		d.Hint += "; if this isn't a citation, add the phrase to notCitations in atelier.yaml"
 	}
 	return d
-}
-
-// strictRole reports whether a number in this role is always a citation.
-func strictRole(role corpus.Role) bool {
-	switch role {
-	case corpus.InHeader, corpus.InHeading, corpus.InTrace, corpus.InViolation:
-		return true
-	}
-	return false
 }

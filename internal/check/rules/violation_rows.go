@@ -4,14 +4,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// violationDocuments are the documents of a domain that have a violation table
-// by their kind: its first-principles and derived documents, not its pages.
-func violationDocuments(d *corpus.Domain) []*corpus.Document {
-	var out []*corpus.Document
-	for _, doc := range d.Documents {
-		if doc.Kind == corpus.KindFirstPrinciples || doc.Kind == corpus.KindDerived {
-			out = append(out, doc)
-		}
-	}
-	return out
+// hasRules reports whether a document defines or applies the principles of a domain.
+func hasRules(d *corpus.Document) bool {
+	return d.Kind == corpus.KindFirstPrinciples || d.Kind == corpus.KindDerived
 }

@@ -7,27 +7,18 @@ import (
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
-	"atelier/internal/parse"
 	"atelier/internal/source"
 )
 
-// coreList is "C1, C2" for core mentions, without repeats.
-func coreList(mentions []*parse.Mention) string {
-	return coreNumberList(corpus.CoreNumbers(mentions))
-}
+// coreList formats the numbers of cores: "C1, C2".
+func coreList(numbers []int) string { return strings.Join(corpus.CoreIDs(numbers), ", ") }
 
-func coreNumberList(numbers []int) string {
-	ids := make([]string, len(numbers))
-	for i, n := range numbers {
-		ids[i] = fmt.Sprintf("C%d", n)
-	}
-	return strings.Join(ids, ", ")
-}
+// folded returns a text in lowercase with single spaces, for comparisons.
+func folded(text string) string { return strings.ToLower(source.OneLine(text)) }
 
-// inQuotes is text as messages quote it: on one line, between quote marks, and
-// cut behind a word where it is long.
+// inQuotes quotes a text for a message. It cuts a long text at the end of a word.
 func inQuotes(text string) string {
-	const longest = 80 // runes; a message is read in one glance
+	const longest = 80 // characters
 	text = source.OneLine(text)
 	if utf8.RuneCountInString(text) > longest {
 		text = string([]rune(text)[:longest])
@@ -39,11 +30,11 @@ func inQuotes(text string) string {
 	return "“" + text + "”"
 }
 
-// count is "1 cell" or "3 cells".
-func count(n int, noun string) string { return source.Count(n, noun) }
+// changeTo is the title of a fix that replaces a text.
+func changeTo(text string) string { return "change it to “" + text + "”" }
 
-// orNearest is "; did you mean “X”?" with the candidate nearest to a name, or ""
-// where none comes near. Two edits make anything of a very short name.
+// orNearest returns "; did you mean “X”?" with the closest candidate, or "". A very short
+// name is close to too many candidates.
 func orNearest(name string, candidates []string) string {
 	const shortest = 4
 	if near := check.Nearest(name, candidates); near != "" && len(name) >= shortest {
