@@ -168,6 +168,7 @@ func hostileInputs() map[string]func(size int) map[string]string {
 	page("tables", "", "| A | B |\n|--|--|\n| a | b |\n\n")
 	page("principles", "", "P7 (A), ")
 	page("anti-patterns", "", "`a-b-c-d` ")
+	page("sections of the same document", "## 1. A\n\n", "see §9, ")
 	page("ids", "", "D-001 ")
 	page("ranges of ids", "", "D-001..999 ")
 	numbered("languages of code", "", "~~~ no%d language\na\n~~~\n")

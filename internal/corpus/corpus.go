@@ -70,7 +70,10 @@ type Corpus struct {
 	domainPath map[string]*Domain
 	named      map[string]string // names of domains that only references know -> folder
 	antiByID   map[string]*AntiPattern
+	antiByName map[string]string // anti-pattern ids by the part after the domain
 	idByName   map[string]*Entry
+	paddedID   map[string]int    // the length of ids with leading zeros, by prefix
+	typos      map[string]string // domain names by their likely typos
 	prefixes   map[string]RegisterKind
 	defining   map[*parse.Mention]*Entry
 	exceptions []exception

@@ -17,6 +17,7 @@ func newCorpus(t *tree, cfg *config.Config) *Corpus {
 		Config: cfg, tree: t,
 		byPath: map[string]*Document{}, folded: map[string]*Document{},
 		domainName: map[string]*Domain{}, domainPath: map[string]*Domain{}, named: map[string]string{}, sameName: map[string][]*Domain{},
+		antiByName: map[string]string{}, paddedID: map[string]int{},
 		antiByID: map[string]*AntiPattern{}, idByName: map[string]*Entry{}, prefixes: map[string]RegisterKind{},
 		defining: map[*parse.Mention]*Entry{}, exceptions: exceptions(cfg.NotCitations),
 	}
@@ -60,6 +61,7 @@ func (c *Corpus) define(paths []string) {
 	c.HasCores = c.usesCores()
 	c.findOwners()
 	c.nameDomains(paths)
+	c.indexTypos()
 	c.ByMkDocs = !c.HoldsDomains() && c.hasFile("mkdocs.yml")
 }
 

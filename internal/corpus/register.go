@@ -54,6 +54,9 @@ func (c *Corpus) readRegister(t *Table, kind RegisterKind) {
 			}
 		}
 		c.prefixes[m.Prefix] = kind
+		if strings.Contains(e.ID, "-0") && m.RangeEnd == 0 {
+			c.paddedID[m.Prefix] = len(e.ID)
+		}
 	}
 	if len(r.Entries) > 0 {
 		c.Registers = append(c.Registers, r)
@@ -75,6 +78,9 @@ func (c *Corpus) readAntiPatterns(t *Table) {
 		// Any other text is a finding, and would end up in addresses and ids of the site.
 		if c.antiByID[a.ID] == nil && parse.IsSlug(a.ID) {
 			c.antiByID[a.ID] = a
+			if name := strings.TrimPrefix(a.ID, c.SlugDomain(a.ID)+"-"); strings.Contains(name, "-") {
+				c.antiByName[name] = a.ID
+			}
 		}
 	}
 }

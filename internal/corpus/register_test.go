@@ -47,7 +47,7 @@ func loadRegisters(t *testing.T, text string) *Corpus {
 func TestResolveIDs(t *testing.T) {
 	for text, want := range map[string]string{
 		"D-007":             "resolved [D-007] []",
-		"D-7":               "dangling [] [D-7] D-007",
+		"D-07":              "dangling [] [D-07] D-007",
 		"D-068":             "dangling [] [D-068] D-069",
 		"D-006":             "dangling [] [D-006] D-007",
 		"D-096":             "dangling [] [D-096] D-069",
@@ -159,7 +159,7 @@ func TestJoinIDs(t *testing.T) {
 		{[]string{"D-007"}, "D-007"},
 		{[]string{"D-007", "D-008"}, "D-007 and D-008"},
 		{[]string{"A-9", "A-10", "A-11", "A-13"}, "A-9 to A-11 and A-13"},
-		{[]string{"A-1", "B-2", "C-4"}, "A-1, B-2 and C-4"},
+		{[]string{"A-1", "B-2", "C-4"}, "A-1, B-2, and C-4"},
 	} {
 		if got := JoinIDs(x.ids); got != x.want {
 			t.Errorf("JoinIDs(%v) = %q, want %q", x.ids, got, x.want)

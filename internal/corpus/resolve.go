@@ -330,6 +330,9 @@ func (r *resolver) domainOf(m *parse.Mention) string {
 	if m.Domain != "" && r.c.folder(m.Domain) != "" {
 		return m.Domain
 	}
+	if name := r.c.MisspelledDomain(m.Domain); name != "" {
+		return name
+	}
 	if m.Previous != nil && (m.Slash || m.Range || r.d.Domain == nil) {
 		return r.domains[m.Previous]
 	}
@@ -381,7 +384,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 	if m.Prefix != "" {
 		domain = r.c.domainWith(m, domain)
 	}
-	if domain == nil || len(domain.Principles) == 0 {
+	if domain == nil || len(domain.Principles) == 0 || ref.Text == "" && namesOtherThing(m) && !r.strict(m, domain.titles) {
 		return nil
 	}
 	ref.Domain = domain
@@ -390,7 +393,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 		ref.Principle, ref.Status, ref.Anchor = p, Resolved, p.Anchor()
 		return ref
 	}
-	if !r.strict(m, domain.titles) && ref.Span == (source.Span{}) && m.Number > 2*len(domain.Principles) {
+	if !r.strict(m, domain.titles) && ref.Span == (source.Span{}) && !r.looksCited(m, len(domain.Principles)) {
 		return nil
 	}
 	ref.Status, ref.Fault = Dangling, NoAnchor
@@ -398,7 +401,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 }
 
 func (r *resolver) core(m *parse.Mention) *Reference {
-	if r.notCitation(m) || !r.c.HasCores {
+	if r.notCitation(m) || !r.c.HasCores || namesOtherThing(m) && !r.strict(m, r.c.coreTitles) {
 		return nil
 	}
 	ref := &Reference{Kind: ToCore}
@@ -411,7 +414,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 		ref.Core, ref.Status, ref.Anchor = core, Resolved, core.Anchor()
 		return ref
 	}
-	if !r.strict(m, r.c.coreTitles) && m.Number > 2*len(r.c.Cores) {
+	if !r.strict(m, r.c.coreTitles) && !r.looksCited(m, len(r.c.Cores)) {
 		return nil
 	}
 	ref.Status, ref.Fault = Dangling, NoAnchor
@@ -424,10 +427,11 @@ func (r *resolver) slug(m *parse.Mention) *Reference {
 		ref.AntiPattern, ref.Status, ref.Target, ref.Path, ref.Anchor = a, Resolved, a.Document, a.Document.Path, a.ID
 		return ref
 	}
-	if !r.slugNamesDomain(m.Text) {
+	renamed := r.c.withOtherDomain(m.Text)
+	if renamed == "" && !r.slugNamesDomain(m.Text) {
 		return nil
 	}
-	spoken := strings.Contains(strings.ToLower(r.c.Sentence(m)), "anti-pattern")
+	spoken := calledAntiPattern(m)
 	if len(r.c.AntiPatterns) == 0 {
 		if !spoken {
 			return nil
@@ -436,10 +440,10 @@ func (r *resolver) slug(m *parse.Mention) *Reference {
 		return ref
 	}
 	near, found := r.c.nearestAntiPattern(m.Text)
-	if !found && !spoken {
+	if !found && !spoken && renamed == "" {
 		return nil
 	}
-	ref.Status, ref.Fault, ref.Suggestion = Dangling, NoTarget, near
+	ref.Status, ref.Fault, ref.Suggestion = Dangling, NoTarget, cmp.Or(near, renamed)
 	return ref
 }
 

@@ -35,7 +35,7 @@ func IDs(m *parse.Mention) []string {
 
 // id resolves a register id, or every id of a range.
 func (r *resolver) id(m *parse.Mention) *Reference {
-	if kind, ok := r.c.prefixes[m.Prefix]; !ok && !defaultPrefixes[m.Prefix] || kind == antiPatterns || r.notCitation(m) {
+	if kind, ok := r.c.prefixes[m.Prefix]; !ok && !defaultPrefixes[m.Prefix] || kind == antiPatterns || r.notCitation(m) || r.tooShort(m) {
 		return nil
 	}
 	return r.registered(m)

@@ -23,7 +23,7 @@ func (r *resolver) path(m *parse.Mention) *Reference {
 		ref.Anchor = m.Fragment
 	}
 	r.lookUp(ref, m.Path)
-	if !certain && ref.Status != Resolved {
+	if !certain && ref.Status != Resolved || ref.Fault == NoTarget && r.otherFolder(m) {
 		return nil
 	}
 	if ref.Fault == NoTarget {

@@ -1,8 +1,9 @@
 package corpus
 
 import (
-	"atelier/internal/parse"
 	"strings"
+
+	"atelier/internal/parse"
 )
 
 // SentenceRange is where in the text of its block the sentence of a mention

@@ -10,6 +10,10 @@ import (
 )
 
 var markdownFaults = []Operator{
+	{"link/malformed", inProse(func(*Sound, *corpus.Document) (string, string) {
+		return "See [it][twice].\n\n[twice]: https://h/1\n[Twice]: https://h/2", "[Twice]"
+	})},
+	{"link/malformed", inProse(func(*Sound, *corpus.Document) (string, string) { return "[^lost]: Nothing cites this note.", "[" })},
 	{"markdown/missing-title", eachDerived(func(_ *Sound, d *corpus.Document) []Mutant {
 		return []Mutant{at(replace(d, line(d, d.TitleSpan.Start), ""), d.Front.Span.End)}
 	})},

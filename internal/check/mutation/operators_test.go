@@ -11,7 +11,7 @@ import (
 )
 
 // Operators are the faults, by rule.
-var Operators = slices.Concat(principleFaults, traceFaults, violationFaults, derivationFaults, linkFaults, registerFaults, manifestFaults, roadmapFaults, generatedFaults, markdownFaults)
+var Operators = slices.Concat(principleFaults, traceFaults, violationFaults, derivationFaults, linkFaults, registerFaults, manifestFaults, roadmapFaults, generatedFaults, markdownFaults, gapFaults)
 
 var principleFaults = []Operator{
 	{"principle/malformed-heading", eachPrinciple(func(p *corpus.Principle) []Mutant {

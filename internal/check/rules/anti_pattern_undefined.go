@@ -28,7 +28,7 @@ func undefinedAntiPattern(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnos
 	// Search the list, because the index doesn't contain malformed ids.
 	if i := slices.IndexFunc(c.AntiPatterns, func(a *corpus.AntiPattern) bool { return a.ID == ref.Suggestion }); i >= 0 && ref.Suggestion != "" {
 		a := c.AntiPatterns[i]
-		typo := corpus.SameNumbers(ref.Text, a.ID) && strings.Count(ref.Text, "-") == strings.Count(a.ID, "-")
+		typo := corpus.EditDistance(ref.Text, a.ID, 2) <= 2 && corpus.SameNumbers(ref.Text, a.ID) && strings.Count(ref.Text, "-") == strings.Count(a.ID, "-")
 		return found.DidYouMean(a.ID).SafeIf(typo).See(a.Document.File, a.Span, "the registered id")
 	}
 	register := c.AntiPatterns[0].Document

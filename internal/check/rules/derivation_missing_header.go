@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"atelier/internal/check"
@@ -19,9 +20,17 @@ var derivationMissingHeader = &check.Rule{
 		for _, d := range derivedDocuments(p.Corpus) {
 			if derivationHeader(d) == nil {
 				p.Report(missingHeader(d))
+			} else if len(d.Header.Primary) == 0 && !slices.ContainsFunc(d.References, principleInHeader) {
+				found := diag.At(d.File, d.Header.Span, "").About(d.Domain.First.Path).Say("the derivation header doesn't name any principles")
+				found.Severity = diag.Warning
+				p.Report(found.Help("add a sentence such as “Applies P1 (Title) primarily.”"))
 			}
 		}
 	},
+}
+
+func principleInHeader(ref *corpus.Reference) bool {
+	return ref.Role == corpus.InHeader && ref.Kind == corpus.ToPrinciple
 }
 
 func missingHeader(d *corpus.Document) *diag.Diagnostic {

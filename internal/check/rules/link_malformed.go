@@ -16,6 +16,8 @@ var linkMalformed = &check.Rule{
 	Summary:  "text looks like a link, but readers can't follow it",
 	Part: func(p *check.Pass) {
 		for _, d := range p.Corpus.Documents {
+			repeatedLabels(p, d)
+			unusedFootnotes(p, d)
 			for _, l := range d.LooseLinks {
 				p.Report(looseLink(d, l))
 			}

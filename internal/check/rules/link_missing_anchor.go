@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,6 +19,7 @@ var linkMissingAnchor = &check.Rule{
 	Severity: diag.Error,
 	Summary:  "a link points to a heading that doesn't exist",
 	Part: func(p *check.Pass) {
+		eachDocument(missingOwnSections)(p)
 		attributes := attributeBook{}
 		cited(p.Corpus, func(ref *corpus.Reference) {
 			switch {
@@ -181,4 +183,35 @@ func citesInParenthesis(m *parse.Mention) bool {
 	mentions := m.Block.Mentions
 	i, found := slices.BinarySearchFunc(mentions, m.Pattern.TitleStart, func(other *parse.Mention, at int) int { return other.Start - at })
 	return found && mentions[i].Kind != parse.BareMention && mentions[i].Kind != parse.BarePattern
+}
+
+var (
+	// ownSection matches "see §4", but not "§4.2" or "§4 of the contract".
+	ownSection = regexp.MustCompile(`(?:^|\(|\b(?:[Ss]ee|also|[Ii]n|under) )(§ ?(\d+))(?:[),;:]|\.?$|\. | (?:above|below|for)\b)`)
+	// otherSource matches signs that a paragraph is about another text, such as an RFC or a law.
+	otherSource = regexp.MustCompile(`\b(?:RFC|ISO|IEC|NIST|GDPR|Act|[Ss]pec|specification|standard|paper|book|law)\b|/`)
+)
+
+// missingOwnSections checks references such as "see §4" in a document with numbered sections.
+func missingOwnSections(p *check.Pass, d *corpus.Document) {
+	if !hasRules(d) || !strings.Contains(d.File.From(0), "§") || len(sectionNumbers(d)) == 0 {
+		return
+	}
+	exists := map[string]bool{}
+	for _, s := range d.Sections {
+		exists[strconv.Itoa(s.Number)] = true
+	}
+	for _, b := range d.Blocks {
+		text := b.Prose.Text
+		if !strings.Contains(text, "§") || otherSource.MatchString(text) || strings.Contains(d.File.Slice(b.Span), "[") {
+			continue
+		}
+		for _, at := range ownSection.FindAllStringSubmatchIndex(text, -1) {
+			if _, code := b.Prose.InCode(at[2]); !code && !exists[text[at[4]:at[5]]] {
+				found := diag.At(d.File, b.Prose.Span(at[2], at[3]), text[at[2]:at[3]]).About(d.Path)
+				found.Severity = diag.Warning
+				p.Report(found.Say("this document has no %s", found.Target).Help("correct the number, or name the document that has this section"))
+			}
+		}
+	}
 }

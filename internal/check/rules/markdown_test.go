@@ -84,19 +84,19 @@ func TestMarkdownOtherEnds(t *testing.T) {
 		related                  []string // message and marked text
 	}{
 		{"broken-table", "| A | B |\n|---|\n", "|---|", "give both lines the same number of cells", []string{"the header: | A | B |"}},
-		{"broken-table", "| A | B |\n|---|---|\n| 1 | 2 | lost | too |\n", "lost | too", "add a column to the header; if the pipe is part of the text, write “\\|”", []string{"the header: | A | B |"}},
-		{"broken-table", "| A | B |\n|---|---|\n| `1|2|3` | 4 |\n", "|", "write “\\|” instead of “|”", nil},
-		{"broken-table", "> | A | B |\n> |---|---|\n> | 1 | 2 |\n> One\n> two.\n", "One", "put a blank line before the text; if it belongs to the row above, write that row on one line", []string{"the table: | A | B |"}},
-		{"unclosed-fence", "```\na\n", "```", "put “```” below the code, on its own line and indented like the first line; if this line is the end of a block, look for its start above", nil},
-		{"unclosed-fence", "```go\na\n```go\nb\n```\n", "```go", "put “```” below the code, on its own line and indented like the first line; if the block contains another one, start it with more marks", []string{"this line is in the code block: ```go"}},
-		{"fence-language", "~~~~\na\n~~~~\n", "~~~~", "add the language to the first line, for example “~~~~go”; for plain text, write “~~~~text”", nil},
-		{"heading-jump", "## A\n\n#### B *c*\n", "B *c*", "change the heading to level 3, or add the missing one before it", []string{"the heading above it: A"}},
-		{"duplicate-heading", "## A\n\n## A\n\n## A\n\nSee [A](#a-1).\n", "A", "give each heading a different text, so that the link stays right if their order changes", []string{"the first of them: A", "it is cited here: #a-1", "the same again: A"}},
-		{"unclosed-comment", "<!-- a -- >\n\nText.\n", "<!-- a -- >", "end it with “-->”", []string{"this doesn't end the comment: -- >"}},
-		{"unclosed-comment", "<!-- a\n\n<!-- b -->\n", "<!-- a", "end it with “-->”", []string{"this comment is inside it: <!-- b -->"}},
+		{"broken-table", "| A | B |\n|---|---|\n| 1 | 2 | lost | too |\n", "lost | too", "add a column to the header; if the pipe is part of the text, escape it as “\\|”", []string{"the header: | A | B |"}},
+		{"broken-table", "| A | B |\n|---|---|\n| `1|2|3` | 4 |\n", "|", "escape it as “\\|”", nil},
+		{"broken-table", "> | A | B |\n> |---|---|\n> | 1 | 2 |\n> One\n> two.\n", "One", "put a blank line before the text; if it belongs to the row above, put that row on one line", []string{"the table: | A | B |"}},
+		{"unclosed-fence", "```\na\n", "```", "add a “```” line after the code, with the same indentation as the opening fence; if this line should close a block, check its opening fence", nil},
+		{"unclosed-fence", "```go\na\n```go\nb\n```\n", "```go", "add a “```” line after the code, with the same indentation as the opening fence; to nest code blocks, make the outer fence longer", []string{"this line is in the code block: ```go"}},
+		{"fence-language", "~~~~\na\n~~~~\n", "~~~~", "add a language to the first line, such as “~~~~go”, or “~~~~text” for plain text", nil},
+		{"heading-jump", "## A\n\n#### B *c*\n", "B *c*", "change the heading to level 3, or add the missing level above it", []string{"the previous heading: A"}},
+		{"duplicate-heading", "## A\n\n## A\n\n## A\n\nSee [A](#a-1).\n", "A", "make each heading unique, so that the link still works if you reorder them", []string{"the first heading: A", "the link: #a-1", "another duplicate: A"}},
+		{"unclosed-comment", "<!-- a -- >\n\nText.\n", "<!-- a -- >", "close it with “-->”", []string{"this doesn't close the comment: -- >"}},
+		{"unclosed-comment", "<!-- a\n\n<!-- b -->\n", "<!-- a", "close it with “-->”", []string{"this comment is inside it: <!-- b -->"}},
 		{"raw-html", "<!-- a --> Text, <!-- b --> more.\n", "Text, <!-- b --> more.", "put the comment on its own line, or after the text", []string{"the comment: <!-- a -->"}},
-		{"raw-html", "Some <u>text.\n", "<u>", "add “</u>”, in the same paragraph, list item, or quote", nil},
-		{"raw-html", "A <video src=x></video>.\n", "<video src=x>", "link to it: “[text](address)”", nil},
+		{"raw-html", "Some <u>text.\n", "<u>", "add “</u>” in the same paragraph, list item, or quote", nil},
+		{"raw-html", "A <video src=x></video>.\n", "<video src=x>", "use a link instead: “[text](URL)”", nil},
 	} {
 		t.Run(test.rule, func(t *testing.T) {
 			found := markdownFindings(t, test.rule, test.text)

@@ -12,7 +12,7 @@ import (
 var principleAmbiguousDomain = &check.Rule{
 	Name:     "principle/ambiguous-domain",
 	Severity: diag.Warning,
-	Summary:  "a citation doesn't clearly name one domain",
+	Summary:  "a citation uses a name that two domains share",
 	Part: func(p *check.Pass) {
 		for _, ref := range p.Corpus.References {
 			if ref.Mention == nil || ref.Mention.Domain == "" || ref.Kind != corpus.ToPrinciple || ref.Generated {

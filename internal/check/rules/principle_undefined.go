@@ -16,6 +16,11 @@ var principleUndefined = &check.Rule{
 	Part: func(p *check.Pass) {
 		books := citedBooks(p.Corpus)
 		for _, ref := range p.Corpus.References {
+			if m := ref.Mention; m != nil && m.Kind == parse.PrincipleMention && !ref.Generated {
+				if name := p.Corpus.MisspelledDomain(m.Domain); name != "" {
+					p.Report(diag.At(ref.From.File, m.DomainSpan, m.Domain).Say("unknown domain “%s”", m.Domain).Help("correct the domain's name").DidYouMean(name))
+				}
+			}
 			book := books[ref.Domain]
 			if !citesUndefined(ref, corpus.ToPrinciple) || ref.Domain == nil || book == nil || skipHeader(ref) {
 				continue

@@ -92,9 +92,9 @@ func TestSymbolicLinkOut(t *testing.T) {
 	}
 	defer root.Close()
 	want := []string{
-		"review/notes.md:3:9: error[link/outside-root] “out.png” leads out of the corpus by a symbolic link",
-		"review/notes.md:3:36: error[link/dangling] “gone.png” leads to “review/nothing.png”, which doesn't exist",
-		"review/notes.md:3:51: error[link/outside-root] “folder/secret.md” leads out of the corpus by a symbolic link",
+		"review/notes.md:3:9: error[link/outside-root] “out.png” points outside the corpus through a symbolic link",
+		"review/notes.md:3:36: error[link/dangling] “gone.png” points to “review/nothing.png”, which doesn't exist",
+		"review/notes.md:3:51: error[link/outside-root] “folder/secret.md” points outside the corpus through a symbolic link",
 		"review/out.md:1:1: error[source/unreadable] this is a symbolic link out of the corpus",
 	}
 	if diff := cmp.Diff(want, group(t, root.FS(), "link", "source")); diff != "" {

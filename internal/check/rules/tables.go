@@ -18,7 +18,6 @@ import (
 var (
 	antiPatternMalformed        = tableRule("anti-pattern/malformed", diag.Error, "a row of the register of anti-patterns has a wrong value")
 	manifestDuplicateRow        = tableRule("manifest/duplicate-row", diag.Error, "the manifest lists a document twice")
-	manifestMalformedSince      = tableRule("manifest/malformed-since", diag.Error, "a row of the manifest has a wrong milestone or phase")
 	manifestMissingDocument     = tableRule("manifest/missing-document", diag.Error, "the manifest lists a document that doesn't exist")
 	manifestUnreadColumn        = tableRule("manifest/unread-column", diag.Error, "a column of the manifest has a wrong name")
 	registerDuplicateID         = tableRule("register/duplicate-id", diag.Error, "an id is defined by two rows of the registers")

@@ -2,8 +2,10 @@ package rules
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -15,11 +17,12 @@ import (
 var traceCoverageClaim = &check.Rule{
 	Name:     "trace/coverage-claim",
 	Severity: diag.Error,
-	Summary:  "the text and the trace table disagree about the number of core principles",
+	Summary:  "the text gives the wrong number of principles or core principles",
 	Part: eachDomain(func(p *check.Pass, d *corpus.Domain) {
-		if d.Trace == nil || len(d.First.Coverage) == 0 {
+		if d.Trace == nil {
 			return
 		}
+		wrongCounts(p, d)
 		var traced []int
 		for _, row := range d.Trace.Rows {
 			traced = append(traced, row.Numbers()...)
@@ -75,6 +78,38 @@ func wrongCoverage(c *corpus.Corpus, d *corpus.Domain, claim *parse.CoverageClai
 	case 1:
 		found.Span = edits[0].Span
 	}
-	found.Fix = &diag.Fix{Title: "update the text", Edits: edits}
+	if _, err := strconv.Atoi(file.Slice(claim.CountSpan)); err == nil { // not spelled out
+		found.Fix = &diag.Fix{Title: "update the text", Edits: edits}
+	}
 	return found.Say("the text claims %s, but %s", claimed, source.List(facts, "and")).Help("correct the text or the trace table")
+}
+
+var (
+	// countWords start at five, because "these two principles" usually means some of them.
+	countWords = strings.Fields("five six seven eight nine ten eleven twelve thirteen fourteen fifteen")
+	countClaim = regexp.MustCompile(`\b(?:[Tt]hese|[Aa]ll|[Tt]he|has) (\w+) (?:principles|P-rules)\b( (?:of|in|that|which|with|from)\b)?`)
+)
+
+// wrongCounts checks phrases such as "these ten principles" before a domain's first principle
+// and after its last one.
+func wrongCounts(p *check.Pass, d *corpus.Domain) {
+	n := len(d.Principles)
+	for _, b := range d.First.Blocks {
+		between := n == 0 || d.Principles[0].Section.Span.Start <= b.Span.Start && b.Span.Start < d.Principles[n-1].Statement.End
+		if text := b.Prose.Text; between || !strings.Contains(text, " principles") && !strings.Contains(text, " P-rules") {
+			continue
+		}
+		for _, at := range countClaim.FindAllStringSubmatchIndex(b.Prose.Text, -1) {
+			word := b.Prose.Text[at[2]:at[3]]
+			count, _ := strconv.Atoi(word)
+			if i := slices.Index(countWords, word); i >= 0 {
+				count = 5 + i
+			}
+			if count >= 5 && count != n && at[4] < 0 {
+				found := diag.At(d.First.File, b.Prose.Span(at[2], at[3]), word).See(d.First.File, d.Trace.Table.Header[0].Span, "the trace table")
+				found.Severity = diag.Warning
+				p.Report(found.Say("the text says that there are %s principles, but this document defines %d", word, n).Help("correct the number"))
+			}
+		}
+	}
 }

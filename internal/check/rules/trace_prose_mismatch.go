@@ -16,6 +16,7 @@ var traceProseMismatch = &check.Rule{
 	Severity: diag.Error,
 	Summary:  "a principle's text and its trace row name different core principles",
 	Part: eachDomain(func(p *check.Pass, d *corpus.Domain) {
+		missingReasons(p, d)
 		for _, principle := range d.Principles {
 			// A missing row, an empty cell, and an undefined core have their own findings.
 			if row := principle.Row; row != nil && len(row.Cores) > 0 && len(principle.Definition.Cores) > 0 && !undefinedCore(d.First, principle.Definition.Cores) {
@@ -60,3 +61,20 @@ func mentionsSpan(mentions []*parse.Mention) source.Span {
 	}
 	return span
 }
+
+// missingReasons reports principles whose text names no core, if most principles of the domain do.
+func missingReasons(p *check.Pass, d *corpus.Domain) {
+	silent := source.Filter(d.Principles, func(p *corpus.Principle) bool {
+		return len(p.Definition.Cores) == 0 && !anyCore.MatchString(d.First.File.Slice(p.Statement))
+	})
+	for _, principle := range silent {
+		if row := principle.Row; 2*len(silent) < len(d.Principles) && row != nil && len(row.Cores) > 0 {
+			found := diag.At(d.First.File, principle.Section.Span, principle.ID()).See(d.First.File, row.Cores[0].Span, "its trace row")
+			found.Severity = diag.Warning
+			p.Report(found.Say("%s derives from %s in the trace table, but its text doesn't name a core principle", principle.ID(), coreList(row.Numbers())).
+				Help("add a sentence such as “This derives from `%s` (the reason).”", row.Cores[0].Text))
+		}
+	}
+}
+
+var anyCore = regexp.MustCompile(`\bC\d`)

@@ -1,0 +1,54 @@
+package mutation
+
+import (
+	"slices"
+	"strings"
+
+	"atelier/internal/corpus"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+// gapFaults leave something out, or name something that almost exists.
+var gapFaults = []Operator{
+	{"link/missing-anchor", eachDomain(func(_ *Sound, d *corpus.Domain) []Mutant {
+		if !slices.ContainsFunc(d.First.Sections, func(s *parse.Section) bool { return s.Number > 0 }) {
+			return nil
+		}
+		return paragraphs(d.First, "For more, see §19.", "§")
+	})},
+	{"trace/coverage-claim", eachDomain(func(_ *Sound, d *corpus.Domain) []Mutant {
+		return []Mutant{insert(d.First, d.Trace.Table.Span.Start, "All fifteen principles are here.\n\n", "fifteen")}
+	})},
+	{"principle/undefined", eachDerived(func(_ *Sound, d *corpus.Document) []Mutant {
+		if name := d.Domain.Short; len(name) >= 6 {
+			return paragraphs(d, "See "+name[:3]+name[2:]+" P1.", "See")
+		}
+		return nil
+	})},
+	{"anti-pattern/undefined", inProse(func(s *Sound, _ *corpus.Document) (string, string) {
+		id := s.Corpus.AntiPatterns[0].ID
+		return "Avoid `replaced" + strings.TrimPrefix(id, s.Corpus.SlugDomain(id)) + "`.", "`"
+	})},
+	{"trace/prose-mismatch", eachPrinciple(func(p *corpus.Principle) []Mutant {
+		m := Mutant{}
+		for _, core := range p.Domain.First.Mentions {
+			if core.Kind == parse.CoreMention && p.Statement.Contains(core.Span.Start) {
+				one := replace(p.Domain.First, core.Span, "it")
+				one.Edits = append(m.Edits, one.Edits...)
+				m = one
+			}
+		}
+		return []Mutant{at(m, p.Section.Span.Start)}
+	})},
+	{"derivation/missing-header", eachDerived(func(_ *Sound, d *corpus.Document) []Mutant {
+		rest := source.Span{Start: d.Header.Base.Span.End, End: d.Header.Span.End}
+		return []Mutant{at(replace(d, rest, "`."), d.Header.Span.Start)}
+	})},
+	{"manifest/malformed-since", eachRow(func(s *Sound, row *corpus.ManifestRow) []Mutant {
+		if row.Planned || s.Corpus.InCollection(row.Path) {
+			return nil // a later phase would also turn links into back-links
+		}
+		return []Mutant{replace(s.Corpus.Manifest.Document, row.SinceCell.Span, "v9.9 P9")}
+	})},
+}
