@@ -2,6 +2,7 @@ package rules
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,10 +46,13 @@ func changedBase(t *testing.T, edits ...edit) *corpus.Corpus {
 }
 
 // findingsOf are the findings of one rule in a check by all of them.
-func findingsOf(c *corpus.Corpus, rule *check.Rule) []string {
+func findingsOf(c *corpus.Corpus, rule string) []string {
+	if !slices.ContainsFunc(All(), func(r *check.Rule) bool { return r.Name == rule }) {
+		panic("unknown rule " + rule)
+	}
 	var out []string
 	for _, d := range check.Run(c, All()) {
-		if d.Rule == rule.Name {
+		if d.Rule == rule {
 			out = append(out, Concise(d))
 		}
 	}
@@ -63,52 +67,52 @@ var (
 
 func TestFaultsOfOtherRules(t *testing.T) {
 	for name, c := range map[string]struct {
-		rule  *check.Rule
+		rule  string
 		edits []edit
 	}{
-		"a base that leads nowhere": {derivationWrongBase, []edit{
+		"a base that leads nowhere": {"derivation/wrong-base", []edit{
 			{topicPath, "Derives from `domains/sample/first-principles.md`", "Derives from `domains/sample/first-principle.md`"},
 		}},
-		"the right title behind a wrong number": {derivationUnusedPrinciple, append([]edit{
+		"the right title behind a wrong number": {"derivation/unused-principle", append([]edit{
 			{topicPath, "one schema (P1).", "one schema (P1), and order is one (P3 Order is a Property, Not an Assumption)."},
 		}, noSecondUse...)},
-		"a fence that swallows the only use": {derivationUnusedPrinciple, append([]edit{
+		"a fence that swallows the only use": {"derivation/unused-principle", append([]edit{
 			{topicPath, "A reader keeps", "```\nA reader keeps"},
 		}, noSecondUse...)},
-		"a fence that swallows the only link": {derivationUnusedLink, []edit{
+		"a fence that swallows the only link": {"derivation/unused-link", []edit{
 			{topicPath, "A topic has one schema", "```\nA topic has one schema"},
 		}},
-		"a misspelt use of a link": {derivationUnusedLink, []edit{
+		"a misspelt use of a link": {"derivation/unused-link", []edit{
 			{topicPath, "`domains/older/patterns` Pattern 1 says", "`domains/older/paterns` says"},
 		}},
-		"a use of a link in the wrong case": {derivationUnusedLink, []edit{
+		"a use of a link in the wrong case": {"derivation/unused-link", []edit{
 			{topicPath, "`domains/older/patterns` Pattern 1 says", "`domains/Older/patterns.md` says"},
 		}},
-		"a misspelt declaration of a link": {derivationUnusedLink, []edit{
+		"a misspelt declaration of a link": {"derivation/unused-link", []edit{
 			{topicPath, "Cross-links `domains/older/patterns`", "Cross-links `domains/older/paterns`"},
 		}},
-		"a link that leads nowhere": {derivationUndeclaredLink, []edit{
+		"a link that leads nowhere": {"derivation/undeclared-link", []edit{
 			{topicPath, "one schema (P1).", "one schema (P1). See `domains/older/nothing`."},
 		}},
-		"a document without a title": {manifestTitleMismatch, []edit{
+		"a document without a title": {"manifest/title-mismatch", []edit{
 			{topicPath, "# Topic — Derived Rules\n", ""},
 		}},
-		"a home that leads nowhere": {antiPatternMalformed, []edit{
+		"a home that leads nowhere": {"anti-pattern/malformed", []edit{
 			{registerPath, "`domains/sample/topic.md`", "`domains/sample/nothing.md`"},
 		}},
-		"a breach that does not exist": {antiPatternBreachMismatch, []edit{
+		"a breach that does not exist": {"anti-pattern/breach-mismatch", []edit{
 			{topicPath, "(P3 breach)", "(P4 breach)"},
 		}},
-		"rows that a comment cuts off": {manifestUnlistedDocument, []edit{
+		"rows that a comment cuts off": {"manifest/unlisted-document", []edit{
 			{manifestPath, topicRow, "<!-- later -->\n" + topicRow},
 		}},
-		"a domain in rows that a comment cuts off": {manifestUnlistedDocument, []edit{
+		"a domain in rows that a comment cuts off": {"manifest/unlisted-document", []edit{
 			{manifestPath, firstRow, "<!-- later -->\n" + firstRow},
 		}},
-		"a table that is broken": {manifestUnlistedDocument, []edit{
+		"a table that is broken": {"manifest/unlisted-document", []edit{
 			{manifestPath, "|------|-------|-------|--------|", "|------|-------|"},
 		}},
-		"a domain in a table that is broken": {manifestUnlistedDocument, []edit{
+		"a domain in a table that is broken": {"manifest/unlisted-document", []edit{
 			{manifestPath, "|------|-------|-------|--------|", "|------|-------|"},
 		}},
 	} {
@@ -124,7 +128,7 @@ func TestTitleWithCode(t *testing.T) {
 	c := changedBase(t,
 		edit{topicPath, "# Topic — Derived Rules", "# The `a|b` Topic"},
 		edit{manifestPath, "| Topic — Derived Rules |", `| The ` + "`a\\|b`" + ` Topic |`})
-	if found := findingsOf(c, manifestTitleMismatch); len(found) > 0 {
+	if found := findingsOf(c, "manifest/title-mismatch"); len(found) > 0 {
 		t.Errorf("%s", strings.Join(found, "\n"))
 	}
 }

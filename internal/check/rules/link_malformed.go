@@ -1,39 +1,37 @@
 package rules
 
 import (
+	"regexp"
+	"slices"
+	"sort"
 	"strings"
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
-var linkMalformed = &check.Rule{
-	Name:     "link/malformed",
-	Severity: diag.Warning,
-	Syntax:   true,
-	Summary:  "text looks like a link, but readers can't follow it",
-	Part: func(p *check.Pass) {
-		for _, d := range p.Corpus.Documents {
-			repeatedLabels(p, d)
-			unusedFootnotes(p, d)
-			for _, l := range d.LooseLinks {
-				p.Report(looseLink(d, l))
-			}
-			for _, l := range d.LostDefinitions {
-				p.Report(lostDefinition(d, l))
-			}
-			for _, l := range d.Links {
-				if l.Destination == "" && l.Definition == nil && l.Kind != parse.AutoLink && !l.Generated {
-					text := d.File.Slice(l.Whole)
-					p.Report(diag.At(d.File, l.Whole, text).Say("the link %s has no destination", inQuotes(text)).
-						Help("add a URL or a path between the parentheses, or remove the link"))
-				}
+func linkMalformed(p *check.Pass) {
+	for _, d := range p.Corpus.Documents {
+		repeatedLabels(p, d)
+		unusedFootnotes(p, d)
+		for _, l := range d.LooseLinks {
+			p.Report(looseLink(d, l))
+		}
+		for _, l := range d.LostDefinitions {
+			p.Report(lostDefinition(d, l))
+		}
+		for _, l := range d.Links {
+			if l.Destination == "" && l.Definition == nil && l.Kind != parse.AutoLink && !l.Generated {
+				text := d.File.Slice(l.Whole)
+				p.Report(diag.At(d.File, l.Whole, text).Say("the link %s has no destination", inQuotes(text)).
+					Help("add a URL or a path between the parentheses, or remove the link"))
 			}
 		}
-		eachLink(unfollowedAddress)(p)
-	},
+	}
+	eachLink(unfollowedAddress)(p)
 }
 
 const encodeSpace = "replace the space with %20, or put the destination in angle brackets"
@@ -55,4 +53,100 @@ func looseLink(d *corpus.Document, l corpus.LooseLink) *diag.Diagnostic {
 	}
 	right := strings.NewReplacer(" ", "%20", "(", "%28", ")", "%29").Replace(l.Destination)
 	return found.Say("“%s” contains a space, so this isn't a link", l.Destination).Help("%s", encodeSpace).DidYouMean(right).SafeIf(l.Exists)
+}
+
+// unfollowedAddress checks that an external link has a scheme that the site supports.
+func unfollowedAddress(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	l := ref.Link
+	if l == nil || ref.Status != corpus.External || corpus.Follows(l.Destination) || l.Kind == parse.HTMLLink {
+		return nil
+	}
+	found := diag.At(ref.From.File, l.Span, l.Destination).Help("use an http, https, or mailto URL, or remove the link")
+	switch scheme := corpus.Scheme(l.Destination); {
+	case scheme == "ftp":
+		return found.Say("browsers no longer open “ftp” links")
+	case scheme != "": // it may work on a site that another tool builds
+		return found.Say("the site doesn't support “%s” links, so readers see plain text", scheme).InfoIf(!c.HoldsDomains())
+	case ref.Fault != corpus.NoScheme:
+		return nil
+	}
+	scheme := "https://"
+	if strings.Contains(l.Destination, "@") {
+		scheme = "mailto:"
+	}
+	found.Severity = diag.Info
+	return found.Say("“%s” has no scheme, so browsers treat it as a file name", l.Destination).
+		Help("change it to “%s”", scheme+l.Destination).Suggest("add the scheme", point(l.Span.Start), scheme)
+}
+
+func undefinedLabel(d *corpus.Document, l corpus.LooseLink) *diag.Diagnostic {
+	found := diag.At(d.File, l.Span, l.Label)
+	found.Group = d.Path + " " + strings.ToLower(l.Label) // only one definition is missing
+	if l.Note {
+		return found.Say("the footnote “[^%s]” has no definition, so readers see the brackets", l.Label).Help("define the footnote, or remove the reference")
+	}
+	found.Say("the label “%s” has no definition, so readers see the brackets", l.Label).
+		Help("add a definition such as “[label]: https://example.org”; if this isn't a link, escape the bracket as “\\[”")
+	defs := source.Filter(d.LinkDefs, func(def *parse.Link) bool { return corpus.SameNumbers(def.Label, l.Label) })
+	labels := source.Map(defs, func(def *parse.Link) string { return def.Label })
+	if near := check.Nearest(l.Label, labels); near != "" {
+		found.DidYouMean(near).See(d.File, defs[slices.Index(labels, near)].Whole, "the closest match")
+	}
+	return found
+}
+
+// lostDefinition returns the finding for a line that was meant to define a label. The links
+// that use the label have no findings.
+func lostDefinition(d *corpus.Document, l parse.LostDefinition) *diag.Diagnostic {
+	found := diag.At(d.File, l.Span, l.Label).Help("use the form “[label]: URL”")
+	why := "so links that use the label stay plain text"
+	switch {
+	case l.Spaced():
+		why, found.Hint = "because its destination contains a space", encodeSpace
+		found.Suggest("encode the space", l.DestinationSpan, strings.ReplaceAll(l.Destination, " ", "%20"))
+	case l.Unpaired():
+		why, found.Hint = "because its destination has an unmatched parenthesis", "remove the parenthesis, or escape it with a backslash"
+	case !l.First:
+		why, found.Hint = "because it is part of the paragraph above", "add a blank line before it"
+	}
+	return found.Say("“%s:” doesn't define a label, %s", d.File.Slice(l.Span), why)
+}
+
+// repeatedLabels reports labels that are defined twice. Markdown uses the first definition.
+func repeatedLabels(p *check.Pass, d *corpus.Document) {
+	defined := map[string]*parse.Link{}
+	for _, def := range d.LinkDefs {
+		if first := defined[folded(def.Label)]; first == nil {
+			defined[folded(def.Label)] = def
+		} else if first.Destination != def.Destination && !def.Generated {
+			p.Report(diag.At(d.File, def.Whole, def.Label).Say("the label “%s” is defined twice, so this definition is ignored", def.Label).
+				Help("rename or remove one of the definitions").See(d.File, first.Whole, "the first definition").InfoIf(!p.Corpus.HoldsDomains()))
+		}
+	}
+}
+
+// footnoteText matches a comment, a footnote's definition, or a reference to a footnote.
+var footnoteText = regexp.MustCompile(`(?s:<!--.*?(?:-->|\z))|(?m:^)(\[\^[^\s\[\]]+\]):|\[\^[^\s\[\]]+\]`)
+
+// unusedFootnotes searches the text, because the parser drops footnotes that aren't cited.
+func unusedFootnotes(p *check.Pass, d *corpus.Document) {
+	text := d.File.From(0)
+	// If a reference has no footnote, the label has a typo, and the reference has the finding.
+	if !strings.Contains(text, "[^") || slices.ContainsFunc(d.LooseLinks, func(l corpus.LooseLink) bool { return l.Note }) {
+		return
+	}
+	matches, seen := footnoteText.FindAllStringSubmatchIndex(text, -1), map[string]bool{}
+	for _, at := range matches {
+		seen[strings.ToLower(text[at[0]:at[1]])] = true // a definition includes its colon
+	}
+	for _, at := range matches {
+		i := sort.Search(len(d.Fences), func(i int) bool { return d.Fences[i].Span.End > at[0] })
+		if at[2] < 0 || i < len(d.Fences) && d.Fences[i].Span.Contains(at[0]) {
+			continue
+		}
+		if label := text[at[2]:at[3]]; !seen[strings.ToLower(label)] {
+			p.Report(diag.At(d.File, source.Span{Start: at[2], End: at[3]}, label).About(d.Path).InfoIf(!p.Corpus.HoldsDomains()).
+				Say("the footnote “%s” is never cited, so readers don't see it", label).Help("cite the footnote in the text, or remove it"))
+		}
+	}
 }

@@ -14,22 +14,17 @@ import (
 	"atelier/internal/source"
 )
 
-var linkMissingAnchor = &check.Rule{
-	Name:     "link/missing-anchor",
-	Severity: diag.Error,
-	Summary:  "a link points to a heading that doesn't exist",
-	Part: func(p *check.Pass) {
-		eachDocument(missingOwnSections)(p)
-		attributes := attributeBook{}
-		cited(p.Corpus, func(ref *corpus.Reference) {
-			switch {
-			case ref.Fault == corpus.NoAnchor:
-				p.Report(missingAnchor(ref, attributes).About(ref.Path))
-			case ref.Mention != nil && ref.Mention.Pattern != nil && ref.Status == corpus.Resolved && ref.Target != nil:
-				p.Report(wrongPatternTitle(ref))
-			}
-		})
-	},
+func linkMissingAnchor(p *check.Pass) {
+	eachDocument(missingOwnSections)(p)
+	attributes := attributeBook{}
+	cited(p.Corpus, func(ref *corpus.Reference) {
+		switch {
+		case ref.Fault == corpus.NoAnchor:
+			p.Report(missingAnchor(ref, attributes).About(ref.Path))
+		case ref.Mention != nil && ref.Mention.Pattern != nil && ref.Status == corpus.Resolved && ref.Target != nil:
+			p.Report(wrongPatternTitle(ref))
+		}
+	})
 }
 
 // missingAnchor returns the finding for an unknown principle, pattern, section, or fragment.

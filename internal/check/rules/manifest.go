@@ -1,10 +1,16 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
+	"path"
+	"slices"
 	"strings"
 
+	"atelier/internal/check"
 	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/ledger"
 	"atelier/internal/parse"
 	"atelier/internal/source"
 )
@@ -53,4 +59,216 @@ func frontMatterText(d *corpus.Document, key string) string {
 		return strings.TrimSpace(fmt.Sprint(value))
 	}
 	return ""
+}
+
+func manifestFrontMatterMismatch(p *check.Pass, row *corpus.ManifestRow, d *corpus.Document) {
+	if since := frontMatterText(d, "since"); since != "" && row.SinceCell != nil && !sameSince(since, row.SinceText) {
+		p.Report(frontMatterMismatch(p.Corpus.Manifest, d, "since", since, row.SinceText, row.SinceCell))
+	}
+	// Any other status in the manifest is wrong, because the document exists.
+	if status := frontMatterText(d, "status"); status != "" && row.Status == statusComplete && !strings.EqualFold(status, row.Status) {
+		p.Report(frontMatterMismatch(p.Corpus.Manifest, d, "status", status, row.Status, row.StatusCell))
+	}
+}
+
+// sameSince compares milestones, and also phases if both texts have one.
+func sameSince(front, row string) bool {
+	a, okA := corpus.ParseSince(front)
+	b, okB := corpus.ParseSince(row)
+	if !okA || !okB {
+		return strings.EqualFold(front, row)
+	}
+	if a.Phase == 0 || b.Phase == 0 {
+		a.Phase, b.Phase = 0, 0
+	}
+	return a.Compare(b) == 0
+}
+
+func frontMatterMismatch(m *corpus.Manifest, d *corpus.Document, key, value, listed string, cell *parse.Block) *diag.Diagnostic {
+	at := d.Front.Keys[key]
+	rest := source.Span{Start: at.End, End: lineAt(d.File, at.End).End}
+	found := diag.At(d.File, at, key).Say("“%s” is “%s” in the front matter, but “%s” in the manifest", key, value, listed).
+		Help("correct one of them, or remove the key from the front matter").See(m.Document.File, cellSpan(cell), "its row in the manifest")
+	if listed != "" && strings.Contains(d.File.Slice(rest), value) {
+		found.Span = spanOf(d.File, rest, value)
+		found.Suggest("use the value from the manifest", found.Span, listed)
+	}
+	return found
+}
+
+func manifestMissing(p *check.Pass) {
+	c := p.Corpus
+	switch {
+	case len(c.Domains) == 0 || c.Config.Plain:
+	case c.Manifest == nil:
+		first := cmp.Or(c.Core, c.Domains[0].First)
+		p.Report(diag.At(first.File, titleSpan(first), c.Config.Manifest).
+			Say("the corpus has no %s, so atelier doesn't know the order of the documents", c.Config.Manifest).
+			Help("create the file with a “| Path | Title |” table that lists the documents from oldest to newest"))
+	case len(c.Manifest.Tables) == 0:
+		m := c.Manifest.Document
+		p.Report(diag.At(m.File, titleSpan(m), m.Path).Say("%s has no table of documents, so atelier doesn't know their order", m.Path).
+			Help("add a “| Path | Title |” table that lists the documents from oldest to newest"))
+	}
+}
+
+// ManifestRow returns the fix that adds a new document to the manifest, or nil if there is no
+// table. The document gets the first open phase. Without a roadmap, it gets its neighbor's phase.
+func ManifestRow(c *corpus.Corpus, d *corpus.Document) (fix *diag.Fix, phase string) {
+	m := readableManifest(c)
+	if m == nil {
+		return nil, ""
+	}
+	phases := ledger.Read(c).Phases
+	if len(phases) > 0 {
+		phase = "–"
+	}
+	for _, p := range phases {
+		if !p.Done() {
+			phase = p.ID
+			break
+		}
+	}
+	return newRowWriter(m).row(d, phase)
+}
+
+// rowWriter writes rows for documents that a manifest lacks.
+type rowWriter struct {
+	manifest *corpus.Manifest
+	// last has the last row for each folder, including its subfolders.
+	last map[string]*corpus.ManifestRow
+	// domain is the last row of a document that defines principles.
+	domain *corpus.ManifestRow
+}
+
+func newRowWriter(m *corpus.Manifest) *rowWriter {
+	w := &rowWriter{manifest: m, last: map[string]*corpus.ManifestRow{}}
+	for _, row := range m.Rows {
+		if row.Defines != "" && (w.domain == nil || w.domain.Span.Start < row.Span.Start) {
+			w.domain = row
+		}
+		for dir := path.Dir(row.Path); ; dir = path.Dir(dir) {
+			if old := w.last[dir]; old == nil || old.Span.Start < row.Span.Start {
+				w.last[dir] = row
+			}
+			if dir == "." || dir == "/" {
+				break
+			}
+		}
+	}
+	return w
+}
+
+// row adds a row after the last row of the document's folder, and returns its phase. The
+// default phase is the neighbor's, so the fix isn't safe.
+func (w *rowWriter) row(d *corpus.Document, phase string) (*diag.Fix, string) {
+	table := w.manifest.Tables[len(w.manifest.Tables)-1]
+	at, since := table.Span, ""
+	for dir := path.Dir(d.Path); ; dir = path.Dir(dir) {
+		row := w.last[dir]
+		if dir == "." && d.Kind == corpus.KindFirstPrinciples && w.domain != nil {
+			row = w.domain // the first domain of its collection
+		}
+		if row != nil {
+			table, at, since = row.Table, row.Span, row.SinceText
+			break
+		}
+		if dir == "." {
+			break
+		}
+	}
+	since = cmp.Or(frontMatterText(d, "since"), phase, since)
+	values := map[string]string{"path": "`" + d.Path + "`", "title": cellMarkdown(d), "since": since, "status": statusComplete}
+	var text strings.Builder
+	text.WriteString("\n|")
+	for _, cell := range table.Header {
+		fmt.Fprintf(&text, " %s |", values[strings.ToLower(strings.TrimSpace(cell.Prose.Text))])
+	}
+	return &diag.Fix{
+		Title: "add its row to the manifest",
+		Edits: []diag.Edit{{File: w.manifest.Document.File, Span: source.Span{Start: at.End, End: at.End}, Text: text.String()}},
+	}, since
+}
+
+const statusComplete = "complete"
+
+func manifestStaleStatus(p *check.Pass) {
+	m := p.Corpus.Manifest
+	if m == nil {
+		return
+	}
+	for _, row := range m.Rows {
+		if row.Exists && row.StatusCell != nil && row.Status != statusComplete {
+			p.Report(staleStatus(m, row))
+		}
+	}
+}
+
+func staleStatus(m *corpus.Manifest, row *corpus.ManifestRow) *diag.Diagnostic {
+	found := diag.At(m.Document.File, cellSpan(row.StatusCell), row.Path).
+		Say("%s exists, but its status is “%s”", row.Path, row.Status).Help("change the status to “complete”")
+	if row.Status == "" {
+		found.Say("%s exists, but has no status", row.Path)
+	}
+	return fillCell(found, row.StatusCell, statusComplete).SafeIf((row.Status == "" || row.Status == "planned") && !holdsRemark(found.File, row.StatusCell))
+}
+
+// unknownPhases compares each Since with the roadmap. The roadmap may leave out phases before
+// its first one, and the milestones of planned documents.
+func unknownPhases(p *check.Pass) {
+	l, m := check.Shared(p, ledger.Read), p.Corpus.Manifest
+	if m == nil || len(l.Phases) == 0 {
+		return
+	}
+	first := slices.MinFunc(l.Phases, func(a, b *ledger.Phase) int { return a.Place.Compare(b.Place) })
+	for _, row := range m.Rows {
+		since, ok := corpus.ParseSince(row.SinceText)
+		if ok && !row.Planned && since.Phase > 0 && since.Compare(first.Place) > 0 && l.Phase(since) == nil {
+			found := diag.At(m.Document.File, cellSpan(row.SinceCell), row.SinceText).About(l.Roadmap.Path)
+			found.Severity, found.Tier, found.Group = diag.Warning, diag.Summaries, row.SinceText
+			p.Report(found.Say("the roadmap has no phase “%s”", row.SinceText).Help("correct the phase, or add it to %s", l.Roadmap.Path).
+				See(l.Roadmap.File, first.Table.Header[0].Span, "the roadmap"))
+		}
+	}
+}
+
+func manifestTitleMismatch(p *check.Pass, row *corpus.ManifestRow, d *corpus.Document) {
+	if d.Title == "" || row.TitleCell == nil || isTitle(d, row.Title) {
+		return
+	}
+	found := diag.At(p.Corpus.Manifest.Document.File, cellSpan(row.TitleCell), row.Path).
+		Say("%s is listed as “%s”, but its title is “%s”", row.Path, row.Title, d.Title).
+		Help("copy the document's title into the row").See(d.File, d.TitleSpan, "the title")
+	remark := holdsRemark(found.File, row.TitleCell) || strings.HasPrefix(folded(row.Title), folded(d.Title))
+	p.Report(fillCell(found, row.TitleCell, cellMarkdown(d)).SafeIf(!remark))
+}
+
+// isTitle reports whether a document has a title, in its front matter or as a heading.
+func isTitle(d *corpus.Document, title string) bool {
+	return title == d.Title || slices.ContainsFunc(d.Sections, func(s *parse.Section) bool { return s.Level == 1 && s.Text == title })
+}
+
+func manifestUnlistedDocument(p *check.Pass) {
+	m := readableManifest(p.Corpus)
+	if m == nil {
+		return
+	}
+	rows := newRowWriter(m)
+	for _, d := range p.Corpus.Documents {
+		if d.Row != nil || !mustBeListed(p.Corpus, d) {
+			continue
+		}
+		found := diag.At(d.File, titleSpan(d), d.Path).About(d.Path).Say("%s doesn't list %s", m.Document.Path, d.Path).
+			Help("add a row for the document").With(shownTitle(m.Document, "the manifest"))
+		found.Fix, _ = rows.row(d, "")
+		switch domain := d.Domain; {
+		case domain == nil:
+		case d == domain.First:
+			found.Target = domain.Path
+			found.Help("add a row for each document in the domain “%s”", domain.Name)
+		case domain.First.Row == nil:
+			continue // one finding for the whole domain
+		}
+		p.Report(found)
+	}
 }

@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 
 	"atelier/internal/check"
@@ -10,26 +12,21 @@ import (
 	"atelier/internal/source"
 )
 
-var markdownBrokenTable = &check.Rule{
-	Name:     "markdown/broken-table",
-	Severity: diag.Error,
-	Summary:  "a line doesn't fit its table",
-	Part: eachDocument(func(p *check.Pass, d *corpus.Document) {
-		r := &tableReader{pass: p, file: d.File}
-		for _, b := range d.Blocks {
-			switch {
-			case b.Generated:
-			case b.Table != nil:
-				if b.Table != r.table {
-					r.read(b.Table)
-				}
-			case b.Kind == parse.HeadingBlock:
-				r.heading(b)
-			case b.Span.Start >= r.end:
-				r.paragraph(b)
+func markdownBrokenTable(p *check.Pass, d *corpus.Document) {
+	r := &tableReader{pass: p, file: d.File}
+	for _, b := range d.Blocks {
+		switch {
+		case b.Generated:
+		case b.Table != nil:
+			if b.Table != r.table {
+				r.read(b.Table)
 			}
+		case b.Kind == parse.HeadingBlock:
+			r.heading(b)
+		case b.Span.Start >= r.end:
+			r.paragraph(b)
 		}
-	}),
+	}
 }
 
 // A tableReader reads the blocks of a document in order, and reports the first bad line of each table.
@@ -120,4 +117,142 @@ func (r *tableReader) stray(t *parse.Table) *diag.Diagnostic {
 		Help("put a blank line before the text; if it belongs to the row above, put that row on one line").
 		See(r.file, t.Head, "the table").InfoIf(!r.pass.Corpus.HoldsDomains()).
 		Suggest("put a blank line before the text", point(line.Start), strings.TrimRight(lead, " \t")+"\n").SafeIf(safe)
+}
+
+// paragraph looks for rows that aren't part of a table, so readers see them as text.
+func (r *tableReader) paragraph(b *parse.Block) {
+	var f *diag.Diagnostic
+	lines := tableLines(r.file, b.Span)
+	at, columns := r.delimiter(lines)
+	follows := len(lines) > 0 && r.isRow(lines[0], 1) && r.follows(b, lines[0])
+	switch {
+	case columns > 0 && at > 0:
+		f = r.wrongDelimiter(lines[at-1:], columns)
+	case follows && r.fault != nil:
+		r.end = b.Span.End // more rows of a broken table
+		return
+	case columns > 0:
+		f = r.at(lines[at]).Say("this line isn't directly below a header, so this isn't a table").Help("put the header on the line above")
+	case follows:
+		f = r.cutOff(lines)
+	default:
+		f = r.noDelimiter(lines)
+	}
+	if f == nil {
+		r.apart = true
+		return
+	}
+	r.above = b
+	r.report(f, b.Span.End)
+}
+
+// heading looks for a header with “---” below it, which is a heading instead.
+func (r *tableReader) heading(b *parse.Block) {
+	r.above, r.fault = nil, nil
+	lines := tableLines(r.file, b.Span)
+	if !b.Section.Setext || len(lines) == 0 || !r.isRow(lines[len(lines)-1], 2) {
+		return
+	}
+	below := r.file.LineSpan(r.file.Line(b.Span.End) + 1)
+	below.Start = below.End - len(strings.TrimLeft(r.file.Slice(below), " \t>"))
+	r.above = b
+	r.report(r.wrongDelimiter([]source.Span{lines[len(lines)-1], below}, 1), below.End)
+}
+
+// tableLines returns the lines of a block without quote markers and indentation, or nil if
+// the block has no pipe.
+func tableLines(file *source.File, block source.Span) []source.Span {
+	var lines []source.Span
+	if !strings.Contains(file.Slice(block), "|") {
+		return nil
+	}
+	for at := block.Start; at < block.End; {
+		line := source.Span{Start: at, End: min(file.LineSpan(file.Line(at)).End, block.End)}
+		at = line.End + 1
+		line.Start = line.End - len(strings.TrimLeft(file.Slice(line), " \t>"))
+		line.End = line.Start + len(strings.TrimRight(file.Slice(line), " \t"))
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// delimiter is the first line that has the form “|---|---|”, and its number of cells.
+func (r *tableReader) delimiter(lines []source.Span) (at, cells int) {
+	for i, line := range lines {
+		text := r.file.Slice(line)
+		if n := parse.DelimiterCells(text); n > 1 || n > 0 && strings.HasPrefix(text, "|") {
+			return i, n
+		}
+	}
+	return 0, 0
+}
+
+// isRow reports whether a line starts and ends with a pipe and has enough cells.
+func (r *tableReader) isRow(line source.Span, cells int) bool {
+	text := r.file.Slice(line)
+	return strings.HasPrefix(text, "|") && strings.HasSuffix(text, "|") && !strings.HasSuffix(text, `\|`) && len(parse.SplitRow(text)) >= cells
+}
+
+// noText matches blank lines and comments.
+var noText = regexp.MustCompile(`^(?:[\s>]|<!--(?s:.*?)-->)*$`)
+
+// follows reports whether a row belongs to the table above: there is no text between the
+// two, or they have the same number of cells.
+func (r *tableReader) follows(b *parse.Block, row source.Span) bool {
+	if r.above == nil || r.above.Item != b.Item || r.above.Quote != b.Quote {
+		return false
+	}
+	r.apart = r.apart || !noText.MatchString(r.file.Slice(source.Span{Start: r.end, End: b.Span.Start}))
+	return !r.apart || r.isRow(row, 2) && r.above.Table != nil && r.fits([]source.Span{row}, len(r.table.Header))
+}
+
+// fits reports whether all rows have as many cells as there are columns.
+func (r *tableReader) fits(rows []source.Span, columns int) bool {
+	return !slices.ContainsFunc(rows, func(row source.Span) bool { return len(parse.SplitRow(r.file.Slice(row))) != columns })
+}
+
+// wrongDelimiter returns the finding for a header that doesn't match the line below it.
+func (r *tableReader) wrongDelimiter(lines []source.Span, columns int) *diag.Diagnostic {
+	header, delimiter, rows := lines[0], lines[1], lines[2:]
+	if f := r.pipeInCode(append(lines[:1:1], rows...), columns); f != nil {
+		return f
+	}
+	cells := len(parse.SplitRow(r.file.Slice(header)))
+	found := r.at(delimiter).See(r.file, header, "the header")
+	if columns == cells {
+		return found.Say("this line is indented too far, so this isn't a table").Help("align the line with the header")
+	}
+	if len(rows) > 0 && r.fits(rows, cells) {
+		text := "|" + strings.Repeat("---|", cells)
+		found.Suggest(changeTo(text), delimiter, text).SafeIf(!strings.Contains(found.Target, ":"))
+	}
+	return found.Say("this line has %s, but the header has %d, so this isn't a table", source.Count(columns, "cell"), cells).
+		Help("give both lines the same number of cells")
+}
+
+// noDelimiter finds two rows of the same width without a table.
+func (r *tableReader) noDelimiter(lines []source.Span) *diag.Diagnostic {
+	if len(lines) > 0 && strings.HasPrefix(r.file.Slice(lines[0]), "+-") {
+		return nil // a Pandoc grid table
+	}
+	for i := 1; i < len(lines); i++ {
+		cells := len(parse.SplitRow(r.file.Slice(lines[i])))
+		if r.isRow(lines[i-1], 2) && r.isRow(lines[i], 2) && r.fits(lines[i-1:i], cells) {
+			return r.at(lines[i-1]).Say("this header has no delimiter row, so this isn't a table").Help("add “|%s” below the header", strings.Repeat("---|", cells))
+		}
+	}
+	return nil
+}
+
+// cutOff returns the finding for rows that are separated from their table.
+func (r *tableReader) cutOff(lines []source.Span) *diag.Diagnostic {
+	gap := source.Span{Start: r.end, End: lineAt(r.file, lines[0].Start).Start}
+	found := r.at(lines[0]).See(r.file, r.table.Head, "the table")
+	if strings.Trim(r.file.Slice(gap), " \t\n>") != "" {
+		return found.Say("this row isn't part of the table above, because a comment or text separates them").
+			Help("move the comment or text above or below the table")
+	}
+	return found.Say("this row isn't part of the table above, because a blank line separates them").
+		Help("remove the blank line; if this is a new table, give it a header and a delimiter row such as “|---|---|”").
+		Suggest("remove the blank line", gap, "\n").SafeIf(r.fits(lines, len(r.table.Header)))
 }

@@ -1,39 +1,74 @@
 package rules
 
 import (
+	"slices"
 	"strings"
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
-var principleUndefined = &check.Rule{
-	Name:     "principle/undefined",
-	Severity: diag.Error,
-	Summary:  "the text names a principle that doesn't exist",
-	Part: func(p *check.Pass) {
-		books := citedBooks(p.Corpus)
-		for _, ref := range p.Corpus.References {
-			if m := ref.Mention; m != nil && m.Kind == parse.PrincipleMention && !ref.Generated {
-				if name := p.Corpus.MisspelledDomain(m.Domain); name != "" {
-					p.Report(diag.At(ref.From.File, m.DomainSpan, m.Domain).Say("unknown domain “%s”", m.Domain).Help("correct the domain's name").DidYouMean(name))
-				}
-			}
-			book := books[ref.Domain]
-			if !citesUndefined(ref, corpus.ToPrinciple) || ref.Domain == nil || book == nil || skipHeader(ref) {
-				continue
-			}
-			d := book.undefined(ref)
-			if claim := ref.Claim; claim != nil && claim.Of > 0 {
-				// The title shows which number was meant, unless it is the start of a longer title.
-				id := ref.Domain.Principle(claim.Of).ID()
-				d.Suggest("cite "+id+", which has this title", ref.Mention.Span, id).SafeIf(!goesOn(ref.Mention.Block.Prose, claim))
-			}
-			p.Report(d)
+// citesUndefined reports whether a reference cites an undefined number. A path with a
+// number is checked as a link instead.
+func citesUndefined(ref *corpus.Reference, kind corpus.ReferenceKind) bool {
+	return ref.Kind == kind && ref.Status == corpus.Dangling && ref.Fault == corpus.NoAnchor && !ref.Generated &&
+		ref.Mention != nil && ref.Mention.Kind != parse.PathMention
+}
+
+// undefined returns the finding for such a citation. In prose, it is only a warning,
+// because the number may mean something else.
+func (b *rulebook) undefined(ref *corpus.Reference) *diag.Diagnostic {
+	noun, owner := "core principle", "the core document"
+	if b.domain != nil {
+		noun, owner = "principle", b.domain.Name
+	}
+	d := diag.At(ref.From.File, ref.Span, ref.Text).Help("correct the number").
+		Say("there is no %s %s: %s has %s", noun, b.id(ref.Mention.Number), owner, extentOf(b.defs))
+	if n := len(b.defs); n > 0 {
+		d.See(b.file, b.defs[n-1].Section.Span, "the last "+noun)
+	}
+	if !slices.Contains([]corpus.Role{corpus.InHeader, corpus.InHeading, corpus.InTrace, corpus.InViolation}, ref.Role) {
+		d.Severity = diag.Warning
+		d.Hint += "; if this isn't a citation, add the phrase to notCitations in atelier.yaml"
+	}
+	return d
+}
+
+func coreUndefined(p *check.Pass) {
+	if p.Corpus.Core == nil {
+		return // nothing to compare with
+	}
+	book := coreBook(p.Corpus)
+	for _, ref := range p.Corpus.References {
+		if citesUndefined(ref, corpus.ToCore) {
+			p.Report(book.undefined(ref))
 		}
-	},
+	}
+}
+
+func principleUndefined(p *check.Pass) {
+	books := citedBooks(p.Corpus)
+	for _, ref := range p.Corpus.References {
+		if m := ref.Mention; m != nil && m.Kind == parse.PrincipleMention && !ref.Generated {
+			if name := p.Corpus.MisspelledDomain(m.Domain); name != "" {
+				p.Report(diag.At(ref.From.File, m.DomainSpan, m.Domain).Say("unknown domain “%s”", m.Domain).Help("correct the domain's name").DidYouMean(name))
+			}
+		}
+		book := books[ref.Domain]
+		if !citesUndefined(ref, corpus.ToPrinciple) || ref.Domain == nil || book == nil || skipHeader(ref) {
+			continue
+		}
+		d := book.undefined(ref)
+		if claim := ref.Claim; claim != nil && claim.Of > 0 {
+			// The title shows which number was meant, unless it is the start of a longer title.
+			id := ref.Domain.Principle(claim.Of).ID()
+			d.Suggest("cite "+id+", which has this title", ref.Mention.Span, id).SafeIf(!goesOn(ref.Mention.Block.Prose, claim))
+		}
+		p.Report(d)
+	}
 }
 
 // goesOn reports whether more words follow a title in the same clause or code span.
@@ -44,4 +79,26 @@ func goesOn(p *parse.Prose, claim *corpus.Claim) bool {
 	}
 	rest := p.Text[end:]
 	return rest != "" && !strings.ContainsRune(".,;:)", rune(rest[0])) && !strings.HasPrefix(rest, " (") && !strings.HasPrefix(rest, " —")
+}
+
+func principleAmbiguousDomain(p *check.Pass) {
+	for _, ref := range p.Corpus.References {
+		if ref.Mention == nil || ref.Mention.Domain == "" || ref.Kind != corpus.ToPrinciple || ref.Generated {
+			continue
+		}
+		named := p.Corpus.DomainsNamed(ref.Mention.Domain)
+		if len(named) > 1 && !slices.Contains(named, ref.From.Domain) {
+			p.Report(ambiguousDomain(ref, named))
+		}
+	}
+}
+
+func ambiguousDomain(ref *corpus.Reference, named []*corpus.Domain) *diag.Diagnostic {
+	m := ref.Mention
+	found := diag.At(ref.From.File, m.DomainSpan, m.Domain).Help("use the domain's full path, as in `%s/P%d`", ref.Domain.Path, m.Number)
+	for _, d := range named {
+		found.With(shownTitle(d.First, "a domain with that name"))
+	}
+	paths := source.Map(named, func(d *corpus.Domain) string { return d.Path })
+	return found.Say("“%s” could mean %s; atelier assumes %s", m.Domain, source.List(paths, "or"), ref.Domain.Path)
 }

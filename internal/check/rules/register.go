@@ -1,11 +1,17 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"sort"
+	"strings"
 
+	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // idReferences calls report for every register id in the documents and their front matter.
@@ -44,3 +50,204 @@ func atEntry(e *corpus.Entry, message string) diag.Related {
 
 // mostPlaces limits the related places of a finding.
 const mostPlaces = 10
+
+func registerRange(p *check.Pass) {
+	idReferences(p.Corpus, func(ref *corpus.Reference) {
+		if fault := wrongRange(ref.Mention); fault != "" {
+			p.Report(badRange(ref, fault))
+		}
+	})
+}
+
+func badRange(ref *corpus.Reference, fault string) *diag.Diagnostic {
+	m := ref.Mention
+	found := diag.At(ref.From.File, ref.Span, ref.Text).Say("the range “%s” %s", ref.Text, fault).Help("check the first and last numbers of the range")
+	first, last, _ := strings.Cut(strings.TrimPrefix(ref.Text, m.Prefix+"-"), "..")
+	switch {
+	case m.RangeEnd < m.Number:
+		found.DidYouMean(m.Prefix + "-" + last + ".." + first)
+	case m.RangeEnd == m.Number:
+		found.DidYouMean(m.Prefix + "-" + first)
+	}
+	return found
+}
+
+func registerUndefinedID(p *check.Pass) {
+	previous := map[string]*corpus.Entry{} // caches placeFor
+	idReferences(p.Corpus, func(ref *corpus.Reference) {
+		// A malformed range and a broken link have their own findings.
+		if ref.Status != corpus.Dangling || len(ref.MissingIDs) == 0 || wrongRange(ref.Mention) != "" || inBrokenLink(ref) {
+			return
+		}
+		id := ref.MissingIDs[0]
+		if previous[id] == nil {
+			previous[id] = placeFor(p.Corpus, id)
+		}
+		p.Report(undefinedID(p.Corpus, ref, previous[id]))
+	})
+}
+
+// undefinedID returns the finding for one citation. All citations of an id form one group.
+func undefinedID(c *corpus.Corpus, ref *corpus.Reference, previous *corpus.Entry) *diag.Diagnostic {
+	found := diag.At(ref.From.File, ref.Span, ref.Text).About(".").Say("no register defines “%s”", ref.Text).
+		Help("correct the id, or add a row for it to %s", previous.Register.Document.Path)
+	found.Group = strings.Clone(ref.MissingIDs[0])
+	switch near := c.Entry(ref.Suggestion); {
+	case ref.Mention.RangeEnd > 0:
+		found.Say("the range “%s” includes %s, which no register defines", ref.Text, corpus.JoinIDs(ref.MissingIDs))
+	case near != nil: // the fix is safe if only leading zeros differ
+		return found.With(atEntry(near, "the closest match")).DidYouMean(near.ID).SafeIf(near.Mention.Number == ref.Mention.Number)
+	}
+	return found.With(atEntry(previous, "its row would be next to this one"))
+}
+
+// inBrokenLink reports whether an id is in the text of a broken link.
+func inBrokenLink(ref *corpus.Reference) bool {
+	if ref.Mention.Block == nil {
+		return false
+	}
+	in, ok := ref.Mention.Block.Prose.InLink(ref.Mention.Start)
+	if !ok || in.Link == nil {
+		return false
+	}
+	link := ref.From.LinkReference(in.Link)
+	return link != nil && link.Status == corpus.Dangling
+}
+
+// placeFor returns the entry with the next lower number than an id, or else the first entry.
+func placeFor(c *corpus.Corpus, id string) *corpus.Entry {
+	m := parse.ID(id)
+	var first, before *corpus.Entry
+	for _, r := range c.Registers {
+		for _, e := range r.Entries {
+			if e.Mention.Prefix != m.Prefix {
+				continue
+			}
+			first = cmp.Or(first, e)
+			if e.Mention.Number < m.Number && (before == nil || e.Mention.Number > before.Mention.Number) {
+				before = e
+			}
+		}
+	}
+	return cmp.Or(before, first)
+}
+
+func registerUnmetDuty(p *check.Pass) {
+	c := p.Corpus
+	sections, cited := map[*corpus.Entry][]dutySection{}, map[*corpus.Entry][]diag.Related{}
+	for _, s := range check.Kept[dutySection](p) {
+		if s.title == "" {
+			cited[s.entry] = append(cited[s.entry], s.at)
+		} else {
+			sections[s.entry] = append(sections[s.entry], s)
+		}
+	}
+	for _, r := range c.Registers {
+		for _, e := range r.Entries {
+			if c.Entry(e.ID) != e || ragged(e.Row) || !owed(c, e) {
+				continue // only the first row of an id counts
+			}
+			for _, duty := range []string{"table", "fence"} {
+				met := slices.ContainsFunc(sections[e], func(s dutySection) bool { return s.holds[duty] })
+				if strings.Contains(e.Requires, duty) && !met {
+					p.Report(unmetDuty(c, e, duty, sections[e], cited[e]))
+				}
+			}
+		}
+	}
+}
+
+func unmetDuty(c *corpus.Corpus, e *corpus.Entry, duty string, sections []dutySection, cited []diag.Related) *diag.Diagnostic {
+	what := strings.Replace(duty, "fence", "code block", 1)
+	found := diag.At(e.Register.Document.File, requiresCell(e), e.ID+" "+duty).About(".").
+		Say("“%s” requires a %s, but no section is annotated with this id", e.ID, what).
+		Help("add “(%s)” to the heading of the section with the %s, or remove the requirement from the register", e.ID, what)
+	if len(sections) == 0 {
+		found.Related = cited[:min(len(cited), mostPlaces)]
+		for _, d := range c.Documents {
+			if d.HidesText() { // the section may be in the hidden text
+				found.About(d.Path)
+			}
+		}
+		return found
+	}
+	for _, s := range sections[:min(len(sections), mostPlaces)] {
+		found.See(s.at.File, s.at.Span, "this section has no "+what)
+	}
+	return found.Say("“%s” requires a %s, but no section annotated with this id has one", e.ID, what).
+		Help("add the %s, or remove the requirement from the register", what)
+}
+
+// A dutySection is a section that is annotated with an id, and the duties that it meets.
+// Without a title, it is just a citation of the id.
+type dutySection struct {
+	entry *corpus.Entry
+	title string
+	at    diag.Related
+	holds map[string]bool
+}
+
+// keepDuties keeps the annotated sections of ids that have duties. It also keeps their
+// citations, which show where an annotation may be missing.
+func keepDuties(p *check.Pass) {
+	for _, d := range p.Corpus.Documents {
+		for _, s := range d.Sections {
+			for _, m := range s.IDs {
+				ref := d.Reference(m)
+				if ref == nil || s.Block.Generated {
+					continue
+				}
+				for _, e := range ref.Entries {
+					if e.Requires != "" {
+						p.Keep(d, dutySection{e, strings.Clone(s.Title), diag.Related{File: d.File, Span: s.Annotation}, dutiesMet(d, s)})
+					}
+				}
+			}
+		}
+		for _, ref := range d.References {
+			for _, e := range ref.Entries {
+				if e.Requires != "" && d.Domain != nil && !ref.Generated && ref.Role != corpus.Defines {
+					p.Keep(d, dutySection{entry: e, at: diag.Related{File: d.File, Span: ref.Span, Message: "cited here"}})
+				}
+			}
+		}
+	}
+}
+
+// requiresCell is the place of the Requires cell of an entry.
+func requiresCell(e *corpus.Entry) source.Span {
+	if cell := e.Register.Table.Cell(e.Row, "Requires"); cell != nil {
+		return cell.Span
+	}
+	return e.Mention.Span
+}
+
+// notInForce are the statuses of an id that doesn't apply yet, or no longer applies.
+var notInForce = []string{"planned", "pending", "proposed", "draft", "rejected", "superseded", "withdrawn", "deprecated", "retired"}
+
+// owed reports whether a duty is due: its id is in force, and a document has been written
+// in its phase or later.
+func owed(c *corpus.Corpus, e *corpus.Entry) bool {
+	standing, _, _ := strings.Cut(folded(e.Status), " ")
+	if slices.Contains(notInForce, strings.Trim(standing, ",;:")) {
+		return false
+	}
+	since, ok := corpus.ParseSince(e.Since)
+	if !ok || c.Manifest == nil {
+		return true
+	}
+	return slices.ContainsFunc(c.Manifest.Rows, func(r *corpus.ManifestRow) bool {
+		_, dated := corpus.ParseSince(r.SinceText)
+		return dated && !r.Planned && r.Since.Compare(since) >= 0
+	})
+}
+
+// dutiesMet returns the duties that a section meets, including its subsections.
+func dutiesMet(d *corpus.Document, s *parse.Section) map[string]bool {
+	i := sort.Search(len(d.Tables), func(i int) bool { return d.Tables[i].Span.Start >= s.Body.Start })
+	fences := d.Fences[sort.Search(len(d.Fences), func(i int) bool { return d.Fences[i].Span.Start >= s.Body.Start }):]
+	return map[string]bool{
+		"table": i < len(d.Tables) && d.Tables[i].Span.Start < s.Body.End,
+		"fence": slices.ContainsFunc(fences, func(f *parse.Fence) bool { return !f.Indented && f.Span.Start < s.Body.End }),
+	}
+}

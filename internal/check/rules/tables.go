@@ -14,34 +14,6 @@ import (
 	"atelier/internal/source"
 )
 
-// These rules report what is wrong with a table according to its schema in [corpus.Schemas].
-var (
-	antiPatternMalformed        = tableRule("anti-pattern/malformed", diag.Error, "a row of the register of anti-patterns has a wrong value")
-	manifestDuplicateRow        = tableRule("manifest/duplicate-row", diag.Error, "the manifest lists a document twice")
-	manifestMissingDocument     = tableRule("manifest/missing-document", diag.Error, "the manifest lists a document that doesn't exist")
-	manifestUnreadColumn        = tableRule("manifest/unread-column", diag.Error, "a column of the manifest has a wrong name")
-	registerDuplicateID         = tableRule("register/duplicate-id", diag.Error, "an id is defined by two rows of the registers")
-	registerUnknownDuty         = tableRule("register/unknown-duty", diag.Warning, "a register requires something that atelier can't check")
-	registerUnreadTable         = tableRule("register/unread-table", diag.Error, "the first column of a register has a wrong name")
-	roadmapMissingDeliverable   = tableRule("roadmap/missing-deliverable", diag.Error, "a complete phase of the roadmap names a file that doesn't exist")
-	traceDuplicateRow           = tableRule("trace/duplicate-row", diag.Error, "a principle has two rows in the trace table")
-	traceMissingRow             = tableRule("trace/missing-row", diag.Error, "a principle has no row in the trace table")
-	traceMissingTable           = tableRule("trace/missing-table", diag.Error, "a domain has principles but no trace table")
-	traceNoCore                 = tableRule("trace/no-core", diag.Error, "a row of the trace table names no core principle")
-	traceNoReason               = tableRule("trace/no-reason", diag.Error, "a row of the trace table gives no reason")
-	traceOrder                  = tableRule("trace/order", diag.Warning, "the rows of a trace table are not in the order of the principles")
-	traceUnknownPrinciple       = tableRule("trace/unknown-principle", diag.Error, "a row of the trace table names no principle of the domain")
-	violationDuplicate          = tableRule("violation/duplicate", diag.Warning, "a violation table has the same violation twice")
-	violationEmpty              = tableRule("violation/empty", diag.Error, "a row of a violation table describes no violation")
-	violationMissingTable       = tableRule("violation/missing-table", diag.Warning, "a document of a domain has no violation table")
-	violationNoPrinciple        = tableRule("violation/no-principle", diag.Error, "a violation names no principle")
-	violationUncoveredPrinciple = tableRule("violation/uncovered-principle", diag.Warning, "a principle has no violation")
-)
-
-func tableRule(n string, s diag.Severity, m string) *check.Rule {
-	return &check.Rule{Name: n, Severity: s, Summary: m, Part: fromSchema}
-}
-
 // fromSchema is a rule whose findings come from the table schemas in [corpus.Schemas].
 func fromSchema(p *check.Pass) {
 	for _, d := range check.Shared(p, checkTables).found[p.Name()] {

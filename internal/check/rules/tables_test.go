@@ -27,7 +27,7 @@ func TestSchemaRules(t *testing.T) {
 		slices.Sort(names)
 		for _, name := range slices.Compact(names) {
 			if name != "" && !slices.ContainsFunc(All(), func(r *check.Rule) bool { return r.Name == name }) {
-				t.Errorf("the table %q needs a rule %s; add it to tables.go, or name another rule in the schema", s.Name, name)
+				t.Errorf("the table %q needs a rule %s; add it to catalogue.go, or name another rule in the schema", s.Name, name)
 			}
 		}
 	}

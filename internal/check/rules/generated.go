@@ -1,0 +1,84 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/matrix"
+	"atelier/internal/parse"
+	"atelier/internal/review"
+	"atelier/internal/source"
+)
+
+func generatedMarkers(p *check.Pass) {
+	for _, found := range p.Forward() {
+		found.About(found.File.Path)
+	}
+}
+
+func generatedStale(p *check.Pass) {
+	staleMatrix(p)
+	for _, b := range review.Blocks(p.Corpus) {
+		if b.Stale() {
+			p.Report(staleAt(b, b.Differences()[0], "atelier review update"))
+		}
+	}
+}
+
+// staleAt returns the finding for an outdated row of a block.
+func staleAt(b *matrix.Block, row matrix.Difference, command string) *diag.Diagnostic {
+	message := "the row “" + row.Have + "” should be “" + row.Want + "”"
+	switch {
+	case row.Have == row.Want:
+		message = "its blank lines were changed"
+	case row.Have == "":
+		message = "the row “" + row.Want + "” is missing"
+	case row.Want == "":
+		message = "the row “" + row.Have + "” no longer belongs in it"
+	}
+	return diag.At(b.Document.File, row.Span, b.Name).About(".").Say("the block “%s” is outdated: %s", b.Name, message).
+		Help("run %s", command).Correct("rewrite the block", b.Span, b.Want)
+}
+
+func staleMatrix(p *check.Pass) {
+	domains := map[string]*corpus.Domain{}
+	for _, d := range p.Corpus.Domains {
+		domains[parse.Escape(d.Short)] = d
+	}
+	for _, b := range matrix.Blocks(p.Corpus) {
+		if b.Stale() {
+			staleRows(p, b, domains)
+		}
+	}
+}
+
+// staleRows reports the outdated rows of a matrix block as one group. An error in a domain
+// withholds only that domain's rows.
+func staleRows(p *check.Pass, b *matrix.Block, domains map[string]*corpus.Domain) {
+	for _, row := range b.Differences() {
+		name, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(row.Want, row.Have), "| "), " |")
+		d := staleAt(b, row, "atelier matrix")
+		d.Target, d.Group = b.Name+" "+name, b.Name+" of "+b.Document.Path
+		// A row such as “messaging P4 Title” depends only on its domain. Without a core
+		// document, it depends on all domains, because their trace tables define the columns.
+		of, _, _ := strings.Cut(name, " P")
+		if domain := domains[of]; domain != nil && p.Corpus.Core != nil {
+			d.Paths = []string{domain.Path, p.Corpus.Core.Path, p.Config.Manifest}
+		}
+		p.Report(d)
+	}
+}
+
+func generatedUnknownBlock(p *check.Pass, d *corpus.Document) {
+	for _, g := range d.Document.Generated {
+		names := slices.Concat(matrix.Names, review.Names)
+		if !slices.Contains(names, g.Name) {
+			p.Report(diag.At(d.File, spanOf(d.File, g.Begin.Span, g.Name), g.Name).
+				Say("unknown generated block “%s”%s", g.Name, orNearest(g.Name, names)).Help("use %s", source.List(names, "or")))
+		}
+	}
+}

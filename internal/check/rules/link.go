@@ -1,0 +1,354 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+	"unicode"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+func linkDangling(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	switch {
+	case ref.Status == corpus.Planned && ref.From.Kind != corpus.KindManifest:
+		return plannedLink(c, ref)
+	case ref.Status == corpus.Dangling && ref.Fault == corpus.NoTarget:
+		return danglingLink(c, ref)
+	}
+	return nil
+}
+
+func danglingLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	written := writtenPath(ref)
+	d := atPath(ref).About(ref.Path, c.Config.Manifest).Say("“%s” doesn't exist", written).Help("correct the path, or create the file")
+	switch ext := path.Ext(ref.Path); {
+	case ref.Unsure:
+		d.Help("correct the path; if the target exists only on the published site, add it to uncheckedLinks in atelier.yaml")
+	case c.Manifest != nil && (ref.Link == nil || ext == "" || strings.EqualFold(ext, ".md")):
+		d.Help("correct the path, or list the document in the manifest as planned")
+	}
+	switch {
+	case ref.Link == nil:
+		d.Say("there is no document “%s”", written)
+	case strings.HasPrefix(ref.Link.Destination, "[") && strings.Contains(ref.Link.Destination, "]("):
+		return d.Say("the URL of this link is itself a link: %s", inQuotes(ref.Link.Destination)).Help("put only the URL in the parentheses")
+	case written != ref.Path:
+		d.Say("“%s” points to “%s”, which doesn't exist", written, ref.Path)
+	}
+	if hint := strayHint(written); hint != "" && ref.Link != nil {
+		return d.Help("%s", hint)
+	}
+	if ref.Suggestion != "" {
+		d.DidYouMean(pathTo(ref, ref.Suggestion))
+	}
+	if near := c.Document(ref.Suggestion); near != nil {
+		d.With(shownTitle(near, "the closest match"))
+	}
+	return d
+}
+
+// strayHint returns the help for stray characters that turn a URL into a path, or "".
+func strayHint(destination string) string {
+	for _, r := range destination {
+		if unicode.Is(unicode.Cf, r) {
+			return fmt.Sprintf("remove the invisible character %U", r)
+		}
+	}
+	for _, scheme := range []string{"https://", "http://"} {
+		if at := strings.Index(destination, scheme); at > 0 {
+			return fmt.Sprintf("remove “%s” before “%s”, because it turns the URL into a path", destination[:at], scheme)
+		}
+	}
+	if strings.HasPrefix(destination, "(") {
+		return "remove the second pair of parentheses"
+	}
+	return ""
+}
+
+// plannedLink uses the last tier, so that any other error in the link withholds its finding.
+func plannedLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	d := atPath(ref).About(ref.Path, c.Config.Manifest).Help("write the document, or remove the link until it exists")
+	d.Severity, d.Tier = diag.Warning, diag.Summaries
+	if row := c.Manifest.RowOf(ref.Path); row != nil && row.SinceText != "" {
+		return d.Say("“%s” is planned for %s, but doesn't exist yet", d.Target, row.SinceText).With(shownRow(c, row, "its row in the manifest"))
+	}
+	return d.Say("“%s” is planned, but doesn't exist yet", d.Target)
+}
+
+func linkNotPublished(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	if ref.Fault != corpus.NotPublished {
+		return nil
+	}
+	d := diag.At(ref.From.File, pathSpan(ref), writtenPath(ref)).Say("“%s” isn't published on the site: %s", ref.Path, ref.Withheld)
+	switch {
+	case c.Config.GitIgnores(ref.Path):
+		return d.Help("add the file to git, or remove the link")
+	case strings.EqualFold(path.Ext(ref.Path), ".md"):
+		return d.Help("move the file into a collection, or link to its URL")
+	}
+	return d.Help("set site.repository so that the site can link to the file in your repository, or use a full URL")
+}
+
+func linkOutsideRoot(_ *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	if ref.Fault != corpus.Outside {
+		return nil
+	}
+	d := atPath(ref).Help("link to a document in the corpus, or to the URL of a published page")
+	switch {
+	case ref.Path == "":
+		return d.Say("“%s” points to a file on the author's computer", d.Target)
+	case ref.Path == ".." || strings.HasPrefix(ref.Path, "../"):
+		return d.Say("“%s” points to “%s”, which is outside the corpus", d.Target, ref.Path)
+	}
+	return d.Say("“%s” points outside the corpus through a symbolic link", d.Target).
+		Help("replace the symbolic link with a copy of the file, or link to the URL of a published page")
+}
+
+func linkWrongCase(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	switch ref.Fault {
+	case corpus.WrongCasePath:
+		return wrongCasePath(c, ref)
+	case corpus.WrongCaseAnchor:
+		return wrongCaseAnchor(ref).InfoIf(!c.HoldsDomains()) // such links work on GitHub
+	}
+	return nil
+}
+
+func wrongCasePath(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	right := pathTo(ref, ref.Suggestion)
+	d := atPath(ref).Say("the file is named “%s”, not “%s”", right, writtenPath(ref)).
+		Help("match the file's capitalization, or the link will break on GitHub and Linux")
+	if target := c.Document(ref.Suggestion); target != nil {
+		d.With(shownTitle(target, "the file"))
+	}
+	// The fix isn't safe for a link with a query, or for a path that only a site generator resolves.
+	plain := strings.EqualFold(d.Target, right) || strings.EqualFold(path.Join(path.Dir(d.File.Path), d.Target), ref.Suggestion)
+	return d.Suggest(changeTo(right), d.Span, right).SafeIf(plain)
+}
+
+func wrongCaseAnchor(ref *corpus.Reference) *diag.Diagnostic {
+	d := diag.At(ref.From.File, fragmentSpan(ref), writtenPath(ref)+"#"+ref.Anchor).
+		Say("the anchor in “%s” is “#%s”, not “#%s”", ref.Target.Path, ref.Suggestion, ref.Anchor).
+		Help("match the anchor's capitalization, because anchors are case-sensitive")
+	d.Severity = diag.Warning
+	if at, ok := ref.Target.Anchors.Lookup(ref.Suggestion); ok {
+		d.See(ref.Target.File, at, "the heading")
+	}
+	if !strings.ContainsAny(ref.Suggestion, " ()<>\\") {
+		d.Correct(changeTo("#"+ref.Suggestion), d.Span, ref.Suggestion)
+	}
+	return d
+}
+
+func linkPageAddressInPart(p *check.Pass) {
+	var found *pageLinks
+	documents := map[*corpus.Document]bool{}
+	cited(p.Corpus, func(ref *corpus.Reference) {
+		if !ref.Page {
+			return
+		}
+		if found == nil {
+			found = &pageLinks{from: ref.From.Path, to: ref.Target.Path, span: pathSpan(ref), written: strings.Clone(writtenPath(ref)), file: fileOf(ref)}
+			p.Keep(ref.From, found)
+		}
+		documents[ref.From] = true
+		found.links++
+		found.documents = len(documents)
+	})
+}
+
+func linkPageAddress(p *check.Pass) {
+	found := check.Kept[*pageLinks](p)
+	if len(found) == 0 {
+		return
+	}
+	links, documents := 0, 0
+	for _, part := range found {
+		links += part.links
+		documents += part.documents
+	}
+	first := found[0]
+	message := fmt.Sprintf("“%s” is the address of “%s” on the site, so it doesn't work in the repository", first.written, first.to)
+	if links > 1 {
+		message += fmt.Sprintf("; this applies to %d links in %s", links, source.Count(documents, "document"))
+	}
+	p.Report(diag.At(p.Corpus.Document(first.from).File, first.span, "pages").Say("%s", message).
+		Help("if people also read the files in the repository, link to “%s”", first.file).
+		With(shownTitle(p.Corpus.Document(first.to), "the document")))
+}
+
+// pageLinks has the first link to a published page in a part of the corpus, and counts the rest.
+type pageLinks struct {
+	from, to         string
+	span             source.Span
+	written, file    string
+	links, documents int
+}
+
+// fileOf returns the relative path of the file behind a link to a published page.
+func fileOf(ref *corpus.Reference) string {
+	return linkPath(ref, ref.Path)
+}
+
+// cited calls report for every link and every path in a code span, except for the paths
+// that the manifest and the roadmap list.
+func cited(c *corpus.Corpus, report func(*corpus.Reference)) {
+	for _, d := range c.Documents {
+		for _, ref := range d.References {
+			if ref.Cites() && !lists(c, ref) {
+				report(ref)
+			}
+		}
+		for _, ref := range d.OtherReferences {
+			if !ref.Generated {
+				report(ref)
+			}
+		}
+	}
+}
+
+// atPath starts a finding at the path of a reference. It is an info if the link may work
+// on a site that another tool builds.
+func atPath(ref *corpus.Reference) *diag.Diagnostic {
+	return diag.At(ref.From.File, pathSpan(ref), writtenPath(ref)).InfoIf(ref.Unsure)
+}
+
+// lists reports whether a path is in the manifest's first column or the roadmap's deliverables.
+func lists(c *corpus.Corpus, ref *corpus.Reference) bool {
+	if ref.Mention == nil || ref.Mention.Block.Table == nil {
+		return false
+	}
+	b := ref.Mention.Block
+	switch ref.From.Kind {
+	case corpus.KindManifest:
+		return c.Manifest != nil && b.Column == 0 && slices.Contains(c.Manifest.Tables, b.Table)
+	case corpus.KindRoadmap:
+		return b.Column < len(b.Table.Header) && strings.Contains(strings.ToLower(b.Table.Header[b.Column].Prose.Text), "deliverables")
+	}
+	return false
+}
+
+// pathSpan returns the path of a reference, without a fragment or a number after it.
+func pathSpan(ref *corpus.Reference) source.Span {
+	if m := ref.Mention; m != nil {
+		return m.Block.Prose.Span(m.Start, m.Start+len(m.Path))
+	}
+	at := hashAt(ref)
+	raw := strings.TrimSuffix(ref.From.File.Slice(source.Span{Start: ref.Link.Span.Start, End: at}), "\\")
+	if raw == "" {
+		return ref.Link.Span
+	}
+	return source.Span{Start: ref.Link.Span.Start, End: ref.Link.Span.Start + len(raw)}
+}
+
+// fragmentSpan is the fragment of a reference without its "#".
+func fragmentSpan(ref *corpus.Reference) source.Span {
+	if m := ref.Mention; m != nil {
+		start := m.Start + len(m.Path) + 1
+		return m.Block.Prose.Span(start, start+len(m.Fragment))
+	}
+	at := hashAt(ref)
+	if at == ref.Link.Span.End {
+		return ref.Link.Span
+	}
+	return source.Span{Start: at + 1, End: ref.Link.Span.End}
+}
+
+// hashAt returns the offset of the "#" in a link's destination, or the destination's end.
+// It skips entities such as &#35;.
+func hashAt(ref *corpus.Reference) int {
+	span, text := ref.Link.Span, ref.From.File.Text
+	for i := span.Start; i < span.End; i++ {
+		if text[i] == '#' && (i == span.Start || text[i-1] != '&') {
+			return i
+		}
+	}
+	return span.End
+}
+
+// writtenPath is the path of a reference as a reader sees it.
+func writtenPath(ref *corpus.Reference) string {
+	if ref.Mention != nil {
+		return ref.Mention.Path
+	}
+	name, _, _ := strings.Cut(ref.Link.Destination, "#")
+	return cmp.Or(name, ref.Link.Destination)
+}
+
+// pathTo returns the path to a document in the style of an existing reference.
+func pathTo(ref *corpus.Reference, target string) string {
+	if ref.Mention != nil {
+		if strings.HasSuffix(ref.Mention.Path, "/") && path.Ext(target) == "" {
+			return target + "/"
+		}
+		if !strings.HasSuffix(ref.Mention.Path, ".md") {
+			return strings.TrimSuffix(target, ".md")
+		}
+		return target
+	}
+	written, _, _ := strings.Cut(writtenPath(ref), "?")
+	switch path.Ext(written) {
+	case "":
+		target = strings.TrimSuffix(target, ".md")
+	case ".html":
+		if page, ok := strings.CutSuffix(target, ".md"); ok {
+			target = page + ".html"
+		}
+	}
+	if strings.HasSuffix(written, "/") && path.Ext(target) == "" {
+		target += "/"
+	}
+	if strings.HasPrefix(written, "/") {
+		return "/" + escapePath(target)
+	}
+	return linkPath(ref, target)
+}
+
+// linkPath returns the relative path from a link's document to a file. It keeps a leading "./".
+func linkPath(ref *corpus.Reference, target string) string {
+	up, dir := "", path.Dir(ref.From.Path)
+	for dir != "." && !strings.HasPrefix(target, dir+"/") {
+		up, dir = up+"../", path.Dir(dir)
+	}
+	if up == "" && strings.HasPrefix(ref.Link.Destination, "./") {
+		up = "./"
+	}
+	return up + escapePath(strings.TrimPrefix(target, dir+"/"))
+}
+
+// escapePath escapes a path for a Markdown link.
+func escapePath(name string) string {
+	parts := strings.Split(name, "/")
+	for i, part := range parts {
+		if strings.ContainsAny(part, " ()<>\\#?%") {
+			parts[i] = strings.NewReplacer("(", "%28", ")", "%29").Replace(url.PathEscape(part))
+		}
+	}
+	return strings.Join(parts, "/")
+}
+
+// shownTitle is a document as the other end of a finding.
+func shownTitle(d *corpus.Document, message string) diag.Related {
+	return diag.Related{File: d.File, Span: d.TitleSpan, Message: message, Title: true}
+}
+
+// shownRow is a manifest row as the other end of a finding.
+func shownRow(c *corpus.Corpus, row *corpus.ManifestRow, message string) diag.Related {
+	return diag.Related{File: c.Manifest.Document.File, Span: firstCell(row.Row), Message: message}
+}
+
+// firstCell returns the first cell of a row, or the row if it has no cells.
+func firstCell(row *parse.Row) source.Span {
+	if len(row.Cells) == 0 {
+		return row.Span
+	}
+	return row.Cells[0].Span
+}

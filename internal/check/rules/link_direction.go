@@ -1,0 +1,342 @@
+package rules
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/source"
+)
+
+func linkBackLinkInPart(p *check.Pass) {
+	if p.Corpus.Manifest == nil {
+		keepFirstCrossings(p)
+		return
+	}
+	crossings := p.Corpus.Crossings()
+	for _, x := range crossings {
+		if goesBack(p.Corpus, x) && x.Fault != corpus.NoAnchor {
+			p.Report(backLink(p.Corpus, x))
+		}
+	}
+	keepPlacedLinks(p, crossings)
+}
+
+func linkBackLink(p *check.Pass) {
+	if p.Corpus.Manifest == nil {
+		mutualLinks(p, check.Kept[firstLink](p))
+	} else if found := misplacedRow(p.Corpus, check.Kept[*placedLink](p)); found != nil {
+		p.Report(found)
+	}
+}
+
+// targetPath is the path of the document that a crossing names.
+func targetPath(x corpus.Crossing) string {
+	if x.Target != nil {
+		return x.Target.Path
+	}
+	return x.Path
+}
+
+// placeOf returns the manifest row that decides a document's age. An unlisted page uses
+// the row of its domain.
+func placeOf(d *corpus.Document) *corpus.ManifestRow {
+	if d.Row == nil && d.Domain != nil && d.Kind == corpus.KindPage {
+		return d.Domain.First.Row
+	}
+	return d.Row
+}
+
+// placeOfTarget is like placeOf, for the target of a crossing, which may be only planned.
+func placeOfTarget(c *corpus.Corpus, x corpus.Crossing) *corpus.ManifestRow {
+	if x.Target != nil {
+		return placeOf(x.Target)
+	}
+	return c.Manifest.RowOf(x.Path)
+}
+
+// goesBack reports whether a crossing is a back-link that the manifest doesn't acknowledge.
+func goesBack(c *corpus.Corpus, x corpus.Crossing) bool {
+	if c.Manifest == nil || c.Manifest.Acknowledges(x.From.Path, targetPath(x)) != nil {
+		return false
+	}
+	if x.From == c.Core {
+		return true
+	}
+	from, to := placeOf(x.From), placeOfTarget(c, x)
+	return from != nil && to != nil && to.Place > from.Place
+}
+
+func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
+	to := targetPath(x)
+	d := diag.At(x.From.File, x.Span, to).
+		Help("link from the newer document instead, or acknowledge the link in %s and in the other domain's relationship list", c.Config.Manifest)
+	d.Group = x.From.Path + " " + to
+	from, row := placeOf(x.From), placeOfTarget(c, x)
+	if x.From == c.Core {
+		d.Message = fmt.Sprintf("the core document links to “%s”, but it must not link to other documents", to)
+		d.Hint = "link from the other document to the core document instead"
+	} else {
+		d.Message = fmt.Sprintf("“%s” (%s) links to the newer document “%s” (%s)", x.From.Path, since(from), to, since(row))
+	}
+	if from != nil {
+		d.With(shownRow(c, from, "this document's row"))
+	}
+	if row != nil {
+		d.With(shownRow(c, row, "the newer document's row"))
+	}
+	for _, a := range c.Manifest.Acks {
+		swapped := a.From == to && a.To == x.From.Path
+		if (swapped || a.From == x.From.Path || a.To == to) && len(d.Related) < mostPlaces {
+			d.See(c.Manifest.Document.File, firstCell(a.Row), "this row acknowledges a link to “"+a.To+"”")
+		}
+	}
+	return d
+}
+
+// since returns a row's milestone and phase for a message.
+func since(row *corpus.ManifestRow) string {
+	if row.SinceText == "" || row.Unphased() {
+		return "no milestone"
+	}
+	return row.SinceText
+}
+
+// mutualLinks reports the domains that link to each other, if there is no manifest that
+// says which of them is older.
+func mutualLinks(p *check.Pass, links []firstLink) {
+	first := map[pair]firstLink{}
+	for _, x := range links {
+		first[x.ends] = x
+	}
+	for _, x := range links {
+		ends := x.ends
+		back, ok := first[pair{ends.to, ends.from}]
+		if !ok || ends.from < ends.to {
+			continue
+		}
+		p.Report(diag.At(x.file, x.span, ends.to).Say("“%s” and “%s” link to each other", ends.from, ends.to).
+			Help("remove the links in one direction, or add a manifest that defines the order of the documents").
+			See(back.file, back.span, "the first link in the other direction"))
+	}
+}
+
+// A pair is the folders of the domains at both ends of a link.
+type pair struct{ from, to string }
+
+type firstLink struct {
+	ends pair
+	file *source.File
+	span source.Span
+}
+
+// keepFirstCrossings keeps the first link of each domain to each other one.
+func keepFirstCrossings(p *check.Pass) {
+	seen := map[pair]bool{}
+	for _, x := range p.Corpus.Crossings() {
+		if ends := (pair{p.Corpus.FolderOf(x.From), x.Folder}); !seen[ends] {
+			seen[ends] = true
+			p.Keep(x.From, firstLink{ends, x.From.File, x.Span})
+		}
+	}
+}
+
+// A placedLink is a link between domains, with the manifest rows of both ends.
+type placedLink struct {
+	from, to     *corpus.ManifestRow
+	acknowledged bool
+	file         *source.File
+	span         source.Span
+}
+
+func (l placedLink) goesBack() bool { return !l.acknowledged && l.to.Place > l.from.Place }
+
+func keepPlacedLinks(p *check.Pass, crossings []corpus.Crossing) {
+	c := p.Corpus
+	for _, x := range crossings {
+		from, to := placeOf(x.From), placeOfTarget(c, x)
+		if x.From != c.Core && from != nil && to != nil {
+			acknowledged := c.Manifest.Acknowledges(x.From.Path, targetPath(x)) != nil
+			p.Keep(x.From, &placedLink{from, to, acknowledged, x.From.File, x.Span})
+		}
+	}
+}
+
+// misplacedRow is the finding for the row of the manifest whose milestone makes the most links
+// go back, if all of them would be right with the milestone of a neighbor: that is one typo,
+// and not a fault of each link. It is nil if there is no such row.
+func misplacedRow(c *corpus.Corpus, all []*placedLink) *diag.Diagnostic {
+	links := map[*corpus.ManifestRow][]*placedLink{} // by the rows of both ends
+	back := map[*corpus.ManifestRow][]*placedLink{}
+	for _, l := range all {
+		for _, row := range []*corpus.ManifestRow{l.from, l.to} {
+			links[row] = append(links[row], l)
+			if l.goesBack() {
+				back[row] = append(back[row], l)
+			}
+		}
+	}
+	written := slices.Clone(c.Manifest.Rows)
+	slices.SortFunc(written, func(a, b *corpus.ManifestRow) int { return a.Row.Span.Start - b.Row.Span.Start })
+	var found *diag.Diagnostic
+	most := 1
+	for i, row := range written {
+		if len(back[row]) <= most || row.SinceCell == nil {
+			continue
+		}
+		neighbors := []int{i - 1, i + 1}
+		if i+1 < len(written) && path.Dir(written[i+1].Path) == path.Dir(row.Path) {
+			slices.Reverse(neighbors) // the first document of its domain
+		}
+		for _, j := range neighbors {
+			if j < 0 || j >= len(written) || written[j].Table != row.Table || written[j].SinceText == row.SinceText {
+				continue
+			}
+			if fitsBeside(row, written[j], j < i, links[row]) {
+				found, most = misplaced(c, row, written[j], back[row]), len(back[row])
+				break
+			}
+		}
+	}
+	return found
+}
+
+// fitsBeside reports whether no link to or from the document of a row would go back if the row
+// were directly after another one, or before it.
+func fitsBeside(row, beside *corpus.ManifestRow, after bool, links []*placedLink) bool {
+	place := 2*beside.Place - 1 // places are doubled, to have some between them
+	if after {
+		place = 2*beside.Place + 1
+	}
+	of := func(end *corpus.ManifestRow) int {
+		if end == row {
+			return place
+		}
+		return 2 * end.Place
+	}
+	return !slices.ContainsFunc(links, func(l *placedLink) bool { return !l.acknowledged && of(l.to) > of(l.from) })
+}
+
+func misplaced(c *corpus.Corpus, row, beside *corpus.ManifestRow, back []*placedLink) *diag.Diagnostic {
+	file := c.Manifest.Document.File
+	found := diag.At(file, row.SinceCell.Span, fmt.Sprintf("%s, %d links", row.Path, len(back))).
+		Say("%s is listed under “%s”, which makes %d links point to newer documents", row.Path, row.SinceText, len(back)).
+		Help("correct the phase, or link from the newer documents instead")
+	fillCell(found, row.SinceCell, beside.SinceText).Tier = diag.Links
+	for _, l := range back[:min(len(back), mostPlaces)] {
+		found.Related = append(found.Related, diag.Related{File: l.file, Span: l.span, Message: "this link leads to a newer document"})
+	}
+	return found
+}
+
+func linkUnusedAcknowledgementInPart(p *check.Pass) {
+	for _, a := range acknowledgements(p.Corpus) {
+		if !p.Corpus.Has(a.from) {
+			continue
+		}
+		if link := linkTo(a.from, a.to.Path); link != nil {
+			p.Keep(a.from, acknowledgedEnd{a.Acknowledgement, diag.Related{File: a.from.File, Span: link.Span, Message: "the acknowledged link"}, false})
+		}
+	}
+	for _, a := range acknowledgements(p.Corpus) {
+		if d := a.to.Domain; d != nil && p.Corpus.Has(a.to) && !related(d, a.From) {
+			list := relationshipList(d.First)
+			p.Keep(a.from, acknowledgedEnd{a.Acknowledgement, list, true})
+		}
+	}
+}
+
+func linkUnusedAcknowledgement(p *check.Pass) {
+	links, unrelated := map[*corpus.Acknowledgement]diag.Related{}, map[*corpus.Acknowledgement]diag.Related{}
+	for _, end := range check.Kept[acknowledgedEnd](p) {
+		if end.unrelated {
+			unrelated[end.of] = end.at
+		} else {
+			links[end.of] = end.at
+		}
+	}
+	for _, a := range acknowledgements(p.Corpus) {
+		link, found := links[a.Acknowledgement]
+		if !found {
+			p.Report(unusedAcknowledgement(p.Corpus, a))
+		} else if list, missing := unrelated[a.Acknowledgement]; missing {
+			p.Report(unrelatedAcknowledgement(p.Corpus, a, list, link))
+		}
+	}
+}
+
+// An acknowledgedEnd is what one end of an acknowledged link has: the link, or a relationship
+// list that doesn't mention it.
+type acknowledgedEnd struct {
+	of        *corpus.Acknowledgement
+	at        diag.Related
+	unrelated bool
+}
+
+// An acknowledgement is an acknowledged back-link between two existing documents.
+type acknowledgement struct {
+	*corpus.Acknowledgement
+	from, to *corpus.Document
+}
+
+// acknowledgements skips the rows with a planned or missing document.
+func acknowledgements(c *corpus.Corpus) []acknowledgement {
+	if c.Manifest == nil {
+		return nil
+	}
+	var out []acknowledgement
+	for _, a := range c.Manifest.Acks {
+		from, to := c.Document(a.From), c.Document(a.To)
+		if from != nil && to != nil && !c.Manifest.Plans(a.From) && !c.Manifest.Plans(a.To) {
+			out = append(out, acknowledgement{a, from, to})
+		}
+	}
+	return out
+}
+
+// linkTo returns a document's first reference to a path, even if it is misspelled, or nil.
+func linkTo(d *corpus.Document, to string) *corpus.Reference {
+	for _, ref := range d.References {
+		if !ref.Generated && (ref.Path == to || ref.Suggestion == to || ref.Target != nil && ref.Target.Path == to) {
+			return ref
+		}
+	}
+	return nil
+}
+
+func unusedAcknowledgement(c *corpus.Corpus, a acknowledgement) *diag.Diagnostic {
+	file := c.Manifest.Document.File
+	return diag.At(file, firstCell(a.Row), a.From+" "+a.To).
+		Say("the manifest acknowledges a link from “%s” to “%s”, but there is no such link", a.From, a.To).
+		Help("remove the row, or restore the link").With(shownTitle(a.from, "the document without the link")).
+		Suggest("remove the row", rowLine(file, a.Row), "")
+}
+
+func unrelatedAcknowledgement(c *corpus.Corpus, a acknowledgement, list, link diag.Related) *diag.Diagnostic {
+	found := diag.At(c.Manifest.Document.File, firstCell(a.Row), a.From+" "+a.To).With(list, link)
+	found.Severity = diag.Warning
+	return found.Say("the link from “%s” to “%s” is acknowledged, but is missing from the relationship list in “%s”", a.From, a.To, a.to.Domain.First.Path).
+		Help("add “%s” to the relationship list, with the principles that it uses", a.From)
+}
+
+// related reports whether the relationship list of a domain names a document.
+func related(d *corpus.Domain, name string) bool {
+	for _, r := range d.First.Relations {
+		if ref := d.First.Reference(r.Document); ref != nil && (ref.Path == name || ref.Suggestion == name) {
+			return true
+		}
+	}
+	return false
+}
+
+// relationshipList is the list of a document as the other end of a finding, or its
+// title if it has no list.
+func relationshipList(d *corpus.Document) diag.Related {
+	if n := len(d.Relations); n > 0 {
+		return diag.Related{File: d.File, Span: d.Relations[n-1].Document.Span, Message: "the last entry of the list"}
+	}
+	return shownTitle(d, "the document has no relationship list")
+}

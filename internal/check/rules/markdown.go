@@ -1,0 +1,308 @@
+package rules
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+func markdownAccidentalList(p *check.Pass, d *corpus.Document) {
+	for _, a := range d.Accidental {
+		if !inGenerated(d, a.Span.Start) {
+			p.Report(accidentalList(d, a))
+		}
+	}
+}
+
+func accidentalList(d *corpus.Document, a parse.AccidentalList) *diag.Diagnostic {
+	what := "a list"
+	if a.Marker == "#" {
+		what = "a heading"
+	}
+	return diag.At(d.File, a.Span, a.Marker).
+		Say("this wrapped line starts with “%s”, so it becomes %s in the middle of a sentence", a.Marker, what).
+		Help("break the line at a different word; if you do want %s, put a blank line before it", what).
+		See(d.File, a.Before, "the sentence starts here").Suggest("escape the marker", point(a.Span.End-1), `\`)
+}
+
+func markdownDuplicateText(p *check.Pass) {
+	last := map[string]int{} // the latest line with each text, reused to save memory
+	for _, d := range p.Corpus.Documents {
+		duplicateText(p, d, last)
+	}
+}
+
+// duplicateText finds lines, paragraphs, or sections that are directly followed by a copy.
+// In a domain, it also finds copies of longer text anywhere in the document.
+func duplicateText(p *check.Pass, d *corpus.Document, last map[string]int) {
+	const aFewWords, manyWords = 8, 25 // shorter text is often repeated on purpose
+	file := d.File
+	clear(last)
+	distance, end := 0, 0 // the previous line's distance from its copy, and the end of the last duplicate
+	for _, number := range proseLines(d) {
+		line := file.LineSpan(number)
+		text := file.Slice(line)
+		first, seen := last[text]
+		last[text] = number
+		compared := number-first == distance // together with the line above
+		distance = number - first
+		if !seen || compared || line.Start < end {
+			continue
+		}
+		above := file.LineSpan(first)
+		same := commonText(file.Slice(source.Span{Start: above.Start, End: line.Start}), file.From(line.Start))
+		words := len(strings.Fields(same))
+		adjacent := strings.TrimSpace(file.Slice(source.Span{Start: above.Start + len(same), End: line.Start})) == ""
+		if words >= aFewWords && adjacent || words >= manyWords && d.Domain != nil {
+			end = line.Start + len(same)
+			found := diag.At(file, line, text).Say("the text that starts with %s appears twice", inQuotes(text)).
+				Help("remove one copy").See(file, above, "the first copy")
+			if d.Domain != nil {
+				found.Severity = diag.Error // this withholds findings about duplicated principles and rows
+			}
+			p.Report(found)
+		}
+	}
+}
+
+// commonText is the lines that two texts have in common at their starts.
+func commonText(a, b string) string {
+	n := 0
+	for n < len(a) && n < len(b) && a[n] == b[n] {
+		n++
+	}
+	if n == len(b) && n < len(a) && a[n] == '\n' {
+		return a[:n]
+	}
+	return a[:strings.LastIndexByte(a[:n], '\n')+1]
+}
+
+// proseLines returns the numbers of all lines with text outside tables and generated blocks.
+func proseLines(d *corpus.Document) []int {
+	lines := make([]int, 0, d.File.Lines())
+	for _, b := range d.Blocks {
+		if b.Generated || b.Kind == parse.CellBlock || b.Span.Len() == 0 {
+			continue
+		}
+		for line, last := d.File.Line(b.Span.Start), d.File.Line(b.Span.End); line <= last; line++ {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+func markdownFenceLanguage(p *check.Pass, d *corpus.Document) {
+	for _, f := range d.Fences {
+		if f.Indented || f.Open() || f.Language != "" || inGenerated(d, f.Span.Start) {
+			continue
+		}
+		line, _, _ := strings.Cut(strings.TrimLeft(f.Text, "\n"), "\n")
+		p.Report(diag.At(d.File, restOfLine(d.File, f.Span.Start), line).Say("the code block has no language").
+			Help("add a language to the first line, such as “%[1]sgo”, or “%[1]stext” for plain text", f.Marks))
+	}
+}
+
+func markdownFrontMatter(p *check.Pass) {
+	p.Forward()
+	if p.Corpus.HoldsDomains() { // other site generators have their own rules for aliases
+		eachDocument(malformedAliases)(p)
+	}
+}
+
+func malformedAliases(p *check.Pass, d *corpus.Document) {
+	for _, alias := range aliasesOf(d) {
+		if _, ok := parse.AliasPage(alias.text); !ok {
+			p.Report(diag.At(d.File, alias.span, alias.text).Say("the alias “%s” isn't a valid page path", alias.text).
+				Help("use the document's old path, such as domains/old/name.md, or remove the alias"))
+		}
+	}
+}
+
+// unspacedHeading matches a line that starts like a heading. A single “#” may be a tag or
+// an issue number.
+var unspacedHeading = regexp.MustCompile("(?m)^(##{1,5})(\u00a0?)[^#\\s\u00a0]")
+
+// loneStrong are the marks of bold text at the start or end of a word.
+var loneStrong = regexp.MustCompile(`(?:^|[\s(])(\*\*)\pL|[\pL\d.,:;!?)](\*\*)(?:[\s,.;:)]|$)`)
+
+// markdownMalformed finds Markdown syntax that ends up as visible text.
+func markdownMalformed(p *check.Pass, d *corpus.Document) {
+	cut := map[*parse.Block]bool{} // by an accidental list or heading
+	for _, a := range d.Accidental {
+		cut[d.BlockAt(a.Before.Start)], cut[d.BlockAt(a.Span.End+1)] = true, true
+	}
+	for _, b := range d.Blocks {
+		if b.Generated || cut[b] {
+			continue
+		}
+		if b.Kind == parse.ParagraphBlock && b.Item == nil {
+			malformedHeadings(p, d, b)
+		}
+		if asterisks := loneAsterisks(d.File, b.Prose); asterisks.Len() > 0 {
+			p.Report(diag.At(d.File, asterisks, d.File.Slice(lineAt(d.File, asterisks.Start))).
+				Say("this “%s” has no matching marker, so readers see it as text", d.File.Slice(asterisks)).
+				Help("put the marker on both sides of the text, with no spaces inside; to show it literally, use backticks"))
+		}
+	}
+}
+
+// loneAsterisks are the first marks of bold text that readers see.
+func loneAsterisks(file *source.File, prose *parse.Prose) source.Span {
+	if !strings.Contains(prose.Text, "**") {
+		return source.Span{} // most blocks
+	}
+	at := loneStrong.FindStringSubmatchIndex(prose.Text)
+	if at == nil {
+		return source.Span{}
+	}
+	start := max(at[2], at[4])
+	span := prose.Span(start, start+len("**"))
+	if _, code := prose.InCode(start); code || file.Slice(span) != "**" || strings.HasSuffix(file.Slice(source.Span{End: span.Start}), `\`) {
+		return source.Span{}
+	}
+	return span
+}
+
+// definesAt reports whether a line defines a principle or a core.
+func definesAt(d *corpus.Document, line source.Span) bool {
+	within := func(def *parse.Definition) bool { return line.Encloses(def.NumberSpan) }
+	return slices.ContainsFunc(d.Principles, within) || slices.ContainsFunc(d.Cores, within)
+}
+
+// malformedHeadings reports lines that would be headings if they had a space.
+func malformedHeadings(p *check.Pass, d *corpus.Document, b *parse.Block) {
+	if !strings.Contains(d.File.Slice(b.Span), "##") {
+		return
+	}
+	for _, at := range unspacedHeading.FindAllStringSubmatchIndex(d.File.Slice(b.Span), -1) {
+		line := d.File.LineSpan(d.File.Line(b.Span.Start + at[0]))
+		if definesAt(d, line) {
+			continue // a malformed principle has its own finding
+		}
+		gap := source.Span{Start: b.Span.Start + at[4], End: b.Span.Start + at[5]}
+		p.Report(diag.At(d.File, line, d.File.Slice(line)).
+			Say("%s isn't a heading, because there is no regular space after the “#”", inQuotes(d.File.Slice(line))).
+			Help("add a space after the “#”; a no-break space doesn't count").Suggest("add a space", gap, " "))
+	}
+}
+
+func markdownRawHTML(p *check.Pass, d *corpus.Document) {
+	covered := 0 // the end of the last reported element
+	for _, tag := range d.RawHTML {
+		if tag.Closing || tag.Fate < parse.Unclosed || tag.Span.Start < covered || inGenerated(d, tag.Span.Start) {
+			continue
+		}
+		if tag.End != nil {
+			covered = tag.End.Span.End
+		}
+		p.Report(rawHTML(d.File, tag))
+	}
+	for _, b := range d.BehindComments {
+		if !inGenerated(d, b.Text.Start) {
+			p.Report(behindComment(d, b))
+		}
+	}
+}
+
+func rawHTML(file *source.File, tag *parse.RawHTML) *diag.Diagnostic {
+	text := file.Slice(tag.Span)
+	found := diag.At(file, tag.Span, text)
+	switch tag.Fate {
+	case parse.Unclosed:
+		return found.Say("%s has no closing tag", inQuotes(text)).Help("add “</%s>” in the same paragraph, list item, or quote", tag.Tag)
+	case parse.Unknown:
+		return found.Say("%s looks like an HTML tag, so GitHub hides it", inQuotes(text)).
+			Help("put it in backticks, or escape the bracket as “\\<”").Suggest("escape it", point(tag.Span.Start), `\`)
+	}
+	found.Severity = diag.Info // another site generator may show it
+	return found.Say("%s is removed from the published page", inQuotes(text)).Help("%s", cmp.Or(insteadOf[tag.Tag], "use Markdown instead, or remove it"))
+}
+
+const useLink = "use a link instead: “[text](URL)”"
+
+// insteadOf has the help for tags that the site removes.
+var insteadOf = map[string]string{
+	"audio": useLink, "embed": useLink, "iframe": useLink, "object": useLink, "video": useLink,
+	"script": "remove it", "style": "remove it", "svg": "save the image as a file, and embed it with “![description](path)”",
+	"textarea": "use a fenced code block instead",
+}
+
+// behindComment returns the finding for text that follows a comment on the same line.
+func behindComment(d *corpus.Document, b parse.BehindComment) *diag.Diagnostic {
+	text := d.File.Slice(b.Text)
+	return diag.At(d.File, b.Text, text).Say("%s isn't read as Markdown, because its line starts with a comment", inQuotes(text)).
+		Help("put the comment on its own line, or after the text").See(d.File, b.Comment, "the comment").
+		Suggest("break the line after the comment", source.Span{Start: b.Comment.End, End: b.Text.Start}, "\n"+leadOf(d.File, b.Comment.Start))
+}
+
+// leadOf returns the prefix that keeps a new line in the same quote or list item as an offset.
+func leadOf(file *source.File, at int) string {
+	lead := file.Slice(source.Span{Start: file.LineSpan(file.Line(at)).Start, End: at})
+	return strings.Map(func(r rune) rune {
+		if r == '>' || r == '\t' {
+			return r
+		}
+		return ' '
+	}, lead)
+}
+
+func markdownUnclosedComment(p *check.Pass, d *corpus.Document) {
+	for _, comment := range d.OpenComments {
+		if inGenerated(d, comment.Span.Start) {
+			continue
+		}
+		opening := restOfLine(d.File, comment.Span.Start)
+		found := diag.At(d.File, opening, d.File.Slice(opening)).Help("close it with “-->”")
+		if comment.Inner.Len() > 0 {
+			found.See(d.File, comment.Inner, "this comment is inside it")
+		}
+		if comment.Near.Len() > 0 {
+			found.See(d.File, comment.Near, "this doesn't close the comment").Suggest(changeTo("-->"), comment.Near, "-->")
+		}
+		p.Report(found.Say("the comment %s isn't closed, so readers don't see the text after it", inQuotes(found.Target)))
+	}
+}
+
+// blankLine reports whether a line is empty except for quote markers.
+func blankLine(file *source.File, number int) bool {
+	return strings.Trim(file.Slice(file.LineSpan(number)), " \t>") == ""
+}
+
+// markdownUnclosedFence reports only the first open code block, because that block also turns the
+// closing fences of later blocks into opening fences.
+func markdownUnclosedFence(p *check.Pass, d *corpus.Document) {
+	i := slices.IndexFunc(d.Fences, func(f *parse.Fence) bool { return f.Open() && !inGenerated(d, f.Span.Start) })
+	if i < 0 {
+		return
+	}
+	f, file := d.Fences[i], d.File
+	opening := restOfLine(file, f.Span.Start)
+	found := diag.At(file, opening, file.Slice(opening)).Say("the code block %s isn't closed", inQuotes(file.Slice(opening))).
+		Help("add a “%s” line after the code, with the same indentation as the opening fence", f.Marks)
+	if f.Inner.Len() > 0 {
+		found.Message += " before " + inQuotes(file.Slice(f.Inner))
+		found.Hint += "; to nest code blocks, make the outer fence longer"
+		found.See(file, f.Inner, "this line is in the code block")
+	} else if f.Info.Len() == 0 {
+		found.Hint += "; if this line should close a block, check its opening fence"
+	}
+	p.Report(found.InfoIf(!p.Corpus.HoldsDomains() && holdsOnlyCode(d, f)))
+}
+
+var fenceMarks = regexp.MustCompile("(?m)^[ \t]*(?:```|~~~)")
+
+// holdsOnlyCode reports whether an open block still looks right, because the list item,
+// quote, or document around it ends directly after the code.
+func holdsOnlyCode(d *corpus.Document, f *parse.Fence) bool {
+	return f.Info.Len() > 0 && f.Inner.Len() == 0 && !fenceMarks.MatchString(f.Text) && !emptyLine.MatchString(strings.TrimSpace(f.Text)) &&
+		!slices.ContainsFunc(d.Fences, func(other *parse.Fence) bool { return other != f && other.Open() })
+}
+
+var emptyLine = regexp.MustCompile(`\n[ \t]*\n`)

@@ -1,0 +1,189 @@
+package rules
+
+import (
+	"fmt"
+	"slices"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+func markdownMissingTitle(p *check.Pass, d *corpus.Document) {
+	switch all := topHeadings(d); {
+	case d.Title == "":
+		p.Report(missingTitle(d, all))
+	case len(all) > 1 && p.Corpus.HoldsDomains(): // other sites allow several titles
+		p.Report(diag.At(d.File, all[1].Span, all[1].Text).Say("the document has a second title, %s", inQuotes(all[1].Text)).
+			Help("start the heading with “##”").See(d.File, all[0].Span, "the first title"))
+	}
+}
+
+func missingTitle(d *corpus.Document, top []*parse.Section) *diag.Diagnostic {
+	if len(top) > 0 {
+		return diag.At(d.File, top[0].Span, d.Path).Say("the title is empty").Help("add a title after the “#”")
+	}
+	if line := unspacedTitle(d); line.Len() > 0 {
+		return diag.At(d.File, line, d.Path).Say("%s isn't a heading, so the document has no title", inQuotes(d.File.Slice(line))).
+			Help("add a space after the “#”").Suggest("add a space", point(line.Start+1), " ")
+	}
+	return diag.At(d.File, titleSpan(d), d.Path).Say("the document has no title").Help("start the document with “# Title”")
+}
+
+// topHeadings are the headings of level 1. A wrapped line that starts with “#” isn't one.
+func topHeadings(d *corpus.Document) []*parse.Section {
+	var out []*parse.Section
+	for _, s := range d.Sections {
+		if s.Level == 1 && (len(out) == 0 || s.Setext || blankLine(d.File, d.File.Line(s.Span.Start)-1)) {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// unspacedTitle is the first line of a document if it is “#Title”, which is a paragraph.
+func unspacedTitle(d *corpus.Document) source.Span {
+	if len(d.Blocks) == 0 || d.Blocks[0].Kind != parse.ParagraphBlock || d.Blocks[0].Quote > 0 || d.Blocks[0].Item != nil {
+		return source.Span{}
+	}
+	line := restOfLine(d.File, d.Blocks[0].Span.Start)
+	if text := d.File.Slice(line); len(text) < 2 || text[0] != '#' || text[1] == '#' || text[1] == ' ' {
+		return source.Span{}
+	}
+	return line
+}
+
+func markdownHeadingJump(p *check.Pass, d *corpus.Document) {
+	var above *parse.Section
+	for _, s := range d.Sections {
+		if s.Block.Generated || s.Block.Quote > 0 {
+			continue // a quotation has its own levels
+		}
+		// A principle always has level 3.
+		if above != nil && s.Level > above.Level+1 && !definesAt(d, s.Span) {
+			p.Report(diag.At(d.File, s.Span, s.Text).Say("the heading level jumps from %d to %d", above.Level, s.Level).
+				Help("change the heading to level %d, or add the missing level above it", above.Level+1).
+				See(d.File, above.Span, "the previous heading"))
+		}
+		above = s
+	}
+}
+
+func markdownDuplicateHeadingInPart(p *check.Pass) {
+	for d, citations := range headingCitations(p.Corpus) {
+		reported := map[*parse.Section]bool{}
+		for _, equal := range append(equalHeadings(d, slugOf), equalHeadings(d, numberOf)...) {
+			ref := citationOf(equal, citations)
+			if ref == nil || reported[equal[1]] {
+				continue
+			}
+			reported[equal[1]] = true
+			p.Keep(ref.From, duplicateHeading(d, equal, ref).InfoIf(!p.Corpus.HoldsDomains())) // common in generated docs
+		}
+	}
+}
+
+func markdownDuplicateHeading(p *check.Pass) {
+	reported := map[diag.Related]bool{} // several parts can link to the same heading
+	for _, found := range check.Kept[*diag.Diagnostic](p) {
+		if at := (diag.Related{File: found.File, Span: found.Span}); !reported[at] {
+			reported[at] = true
+			p.Report(found)
+		}
+	}
+}
+
+// headingCitations returns the references to headings that may exist twice, by the document
+// that has the heading.
+func headingCitations(c *corpus.Corpus) map[*corpus.Document][]*corpus.Reference {
+	out := map[*corpus.Document][]*corpus.Reference{}
+	for _, ref := range c.References {
+		if d := ref.Target; d != nil && out[d] == nil && (ref.Kind == corpus.ToSection || d.Anchors.Repeats) {
+			out[d] = c.ReferencesTo(d)
+		}
+	}
+	return out
+}
+
+// A headingKey returns the same key for equal headings, or "" to skip a heading.
+type headingKey func(*parse.Section) string
+
+func slugOf(s *parse.Section) string { return parse.Slug(s.Text) }
+
+// numberOf is the number and level of a heading such as "## 4. Title".
+func numberOf(s *parse.Section) string {
+	if s.Number == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d %d", s.Level, s.Number)
+}
+
+// equalHeadings are the groups of headings of a document that have the same key,
+// each with its headings in order.
+func equalHeadings(d *corpus.Document, key headingKey) [][]*parse.Section {
+	groups := map[string][]*parse.Section{}
+	var order []string
+	for _, s := range d.Sections {
+		k := key(s)
+		if k == "" || s.Block.Generated {
+			continue
+		}
+		if groups[k] == nil {
+			order = append(order, k)
+		}
+		groups[k] = append(groups[k], s)
+	}
+	var out [][]*parse.Section
+	for _, k := range order {
+		if len(groups[k]) > 1 {
+			out = append(out, groups[k])
+		}
+	}
+	return out
+}
+
+// citationOf returns a reference to one of several equal headings, or nil. If the headings
+// share only their number, only a "§" reference is ambiguous.
+func citationOf(equal []*parse.Section, citations []*corpus.Reference) *corpus.Reference {
+	sameText := slugOf(equal[0]) == slugOf(equal[1])
+	contents := contentsOf(equal, citations)
+	for _, ref := range citations {
+		if !slices.Contains(contents, ref) && (sameText || ref.Kind == corpus.ToSection) && slices.ContainsFunc(equal, func(s *parse.Section) bool { return s.Anchor == ref.Anchor }) {
+			return ref
+		}
+	}
+	return nil
+}
+
+// contentsOf returns the entries of a table of contents that lists all the equal headings
+// in order, or nil. Such entries aren't ambiguous.
+func contentsOf(equal []*parse.Section, citations []*corpus.Reference) []*corpus.Reference {
+	var entries []*corpus.Reference
+	for _, ref := range citations {
+		within := ref.Link != nil && ref.Link.Block != nil && ref.Link.Block.Item != nil && ref.From == ref.Target
+		if within && slices.ContainsFunc(equal, func(s *parse.Section) bool { return s.Anchor == ref.Anchor }) {
+			entries = append(entries, ref)
+		}
+	}
+	same := slices.EqualFunc(equal, entries, func(s *parse.Section, ref *corpus.Reference) bool { return s.Anchor == ref.Anchor })
+	if !same {
+		return nil
+	}
+	return entries
+}
+
+func duplicateHeading(d *corpus.Document, equal []*parse.Section, ref *corpus.Reference) *diag.Diagnostic {
+	first, s := equal[0], equal[1]
+	found := diag.At(d.File, s.Span, s.Text).See(d.File, first.Span, "the first heading").See(ref.From.File, ref.Span, "the link")
+	for _, other := range equal[2:] {
+		found.See(d.File, other.Span, "another duplicate")
+	}
+	if slugOf(first) != slugOf(s) {
+		return found.Say("%s and %s have the same number, and %s cites §%d", inQuotes(first.Text), inQuotes(s.Text), ref.From.Path, s.Number).
+			Help("give each heading its own number")
+	}
+	return found.Say("the heading %s appears more than once, so a link to it in %s is ambiguous", inQuotes(s.Text), ref.From.Path).
+		Help("make each heading unique, so that the link still works if you reorder them")
+}

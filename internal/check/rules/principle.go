@@ -1,0 +1,288 @@
+package rules
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"atelier/internal/check"
+	"atelier/internal/config"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+// A rulebook is a document that defines numbered principles: a domain's first principles,
+// or the core document. The same rules apply to the headings of both.
+type rulebook struct {
+	file *source.File
+	// domain is nil for the core document.
+	domain *corpus.Domain
+	defs   []*parse.Definition
+}
+
+// eachBook checks the core document and the first principles of each domain.
+func eachBook(rule func(*check.Pass, *rulebook)) func(*check.Pass) {
+	return func(p *check.Pass) {
+		if c := p.Corpus; c.Core != nil && c.Has(c.Core) {
+			rule(p, coreBook(c))
+		}
+		for _, d := range p.Corpus.Domains {
+			rule(p, domainBook(d))
+		}
+	}
+}
+
+func coreBook(c *corpus.Corpus) *rulebook {
+	return &rulebook{c.Core.File, nil, source.Map(c.Cores, func(core *corpus.Core) *parse.Definition { return core.Definition })}
+}
+
+func domainBook(d *corpus.Domain) *rulebook {
+	return &rulebook{d.First.File, d, source.Map(d.Principles, func(p *corpus.Principle) *parse.Definition { return p.Definition })}
+}
+
+// citedBooks are the domains whose principles a corpus or part cites.
+func citedBooks(c *corpus.Corpus) map[*corpus.Domain]*rulebook {
+	books := map[*corpus.Domain]*rulebook{}
+	for _, ref := range c.References {
+		if ref.Kind == corpus.ToPrinciple && ref.Domain != nil && books[ref.Domain] == nil {
+			books[ref.Domain] = domainBook(ref.Domain)
+		}
+	}
+	return books
+}
+
+// id is the id of a principle with a number.
+func (b *rulebook) id(number int) string { return b.defs[0].IDOf(number) }
+
+// extentOf describes a list of definitions: "none", "P1", "P1 and P2", or "P1 to P9".
+func extentOf(defs []*parse.Definition) string {
+	if len(defs) > 2 {
+		return defs[0].ID + " to " + defs[len(defs)-1].ID
+	}
+	return cmp.Or(source.List(source.Map(defs, func(def *parse.Definition) string { return def.ID }), "and"), "none")
+}
+
+func principleDuplicateTitle(p *check.Pass, b *rulebook) {
+	first := map[string]*parse.Definition{}
+	for _, def := range b.defs {
+		key, id := folded(def.Title), b.id(def.Number)
+		if other := first[key]; other == nil {
+			first[key] = def
+		} else if key != "" {
+			p.Report(diag.At(b.file, def.TitleSpan, id).Say("%s has the same title as %s: “%s”", id, b.id(other.Number), other.Title).
+				Help("give each principle a different title").See(b.file, other.TitleSpan, b.id(other.Number)+" is defined here"))
+		}
+	}
+}
+
+func principleEmpty(p *check.Pass, b *rulebook) {
+	for _, def := range b.defs {
+		if def.Empty {
+			p.Report(diag.At(b.file, def.Section.Span, b.id(def.Number)).Say("%s %s has no statement", b.id(def.Number), def.Title).
+				Help("state the rule below the heading, then give the reason, as in “This derives from `C1 Correctness` (the reason).”"))
+		}
+	}
+}
+
+func principleMalformedHeading(p *check.Pass, b *rulebook) {
+	for _, def := range b.defs {
+		if def.Malformed != "" {
+			p.Report(b.malformed(def))
+		}
+	}
+}
+
+func (b *rulebook) malformed(def *parse.Definition) *diag.Diagnostic {
+	line, id := lineAt(b.file, def.Section.Body.Start), b.id(def.Number)
+	written := strings.TrimSpace(b.file.Slice(line))
+	d := diag.At(b.file, def.NumberSpan, id).About(b.file.Path)
+	if def.Title == "" {
+		return d.Say("the heading “%s” has no title", written).Help("add the principle's title after its number")
+	}
+	d.Fix = b.rightForm(def, line)
+	return d.Say("“%s” should read “### %s. %s”: %s", written, id, def.Title, def.Malformed).Help("use “###”, the number, a period, and the title")
+}
+
+// separates reports whether the text between a number and a title is only a separator.
+// Several punctuation marks, or a mark attached to the title, may be part of the title.
+func separates(text string) bool {
+	mark := strings.TrimSpace(text)
+	atTitle := strings.TrimRight(text, " \u00a0") == text && strings.TrimLeft(text, " \u00a0") != text
+	return mark == "" || utf8.RuneCountInString(mark) == 1 && !atTitle
+}
+
+// rightForm rewrites the text before the title, and keeps the title's own markup.
+func (b *rulebook) rightForm(def *parse.Definition, line source.Span) *diag.Fix {
+	before := strings.TrimLeft(b.file.Slice(source.Span{Start: line.Start, End: def.NumberSpan.Start}), " \t")
+	if strings.TrimSpace(strings.TrimLeft(before, "#")) != "" {
+		return nil // emphasis around the number
+	}
+	rest := b.file.Slice(source.Span{Start: def.NumberSpan.End, End: line.End})
+	title := strings.TrimLeft(rest, " .:—–-)\u00a0")
+	span, right := source.Span{Start: def.NumberSpan.Start - len(before), End: line.End - len(title)}, "### "+b.id(def.Number)+"."
+	fix := &diag.Fix{
+		Title: "start the heading with “" + right + "”", Safe: separates(rest[:len(rest)-len(title)]),
+		Edits: []diag.Edit{{File: b.file, Span: span, Text: right + " "}},
+	}
+	if def.Section.Setext {
+		if b.file.Line(def.Section.Span.End) != b.file.Line(line.Start) {
+			return nil // a title over several lines
+		}
+		underline := b.file.LineSpan(b.file.Line(line.Start) + 1)
+		fix.Edits = append(fix.Edits, diag.Edit{File: b.file, Span: source.Span{Start: line.End, End: underline.End}})
+	}
+	return fix
+}
+
+func principleMissingDocument(p *check.Pass) {
+	for _, d := range p.Corpus.Documents {
+		if definesUnread(p.Corpus, d) {
+			p.Report(unreadPrinciples(p.Corpus, d))
+		}
+	}
+	for _, name := range p.Corpus.Strays() {
+		if !setApart(p.Corpus, path.Dir(name)) {
+			p.Report(strayPrinciples(p.Corpus, name))
+		}
+	}
+}
+
+// definesUnread reports whether a document defines principles, but belongs to no domain. In a tree in which
+// every Markdown file is read, other documents have such headings too, so its name must be nearly right.
+func definesUnread(c *corpus.Corpus, d *corpus.Document) bool {
+	if d.Domain != nil || d.Kind != corpus.KindPage || !c.InCollection(d.Path) || c.Core != nil && path.Dir(d.Path) == path.Dir(c.Core.Path) {
+		return false
+	}
+	cores := slices.ContainsFunc(d.Cores, func(def *parse.Definition) bool { return def.Malformed == "" })
+	if len(d.Document.Principles) == 0 && !cores {
+		return false
+	}
+	return !readsEverything(c) || corpus.NearName(path.Base(d.Path), path.Base(c.Config.Principles))
+}
+
+// readsEverything reports whether each Markdown file of the tree is a document.
+func readsEverything(c *corpus.Corpus) bool { return slices.Contains(c.Config.Collections, "**/*.md") }
+
+func unreadPrinciples(c *corpus.Corpus, d *corpus.Document) *diag.Diagnostic {
+	folder := path.Dir(d.Path)
+	first := c.Config.PrinciplesOf(folder)
+	return diag.At(d.File, titleSpan(d), first).About(first, folder).
+		Say("atelier doesn't check the principles in this file because its name isn't “%s”", path.Base(first)).
+		Help("rename the file, or add “principles: %s” to atelier.yaml", path.Base(d.Path))
+}
+
+// setApart reports whether a folder belongs to a separate corpus or to a built site.
+func setApart(c *corpus.Corpus, dir string) bool {
+	for ; dir != "."; dir = path.Dir(dir) {
+		for _, marker := range []string{config.FileName, config.Default().Manifest, corpus.SiteMarker} {
+			if exists, _, _ := c.Find(path.Join(dir, marker)); exists {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func strayPrinciples(c *corpus.Corpus, name string) *diag.Diagnostic {
+	return diag.At(source.NewFile(name, nil), point(0), name).
+		Say("atelier doesn't check the principles in this file because it isn't in any collection (%s)", strings.Join(c.Config.Collections, ", ")).
+		Help("move its folder into a collection, or add the folder to “collections” in atelier.yaml")
+}
+
+func principleNoneDefined(p *check.Pass, d *corpus.Domain) {
+	if len(d.Principles) == 0 && !readsEverything(p.Corpus) { // in other trees, an essay may have this file name
+		p.Report(diag.At(d.First.File, titleSpan(d.First), d.Path).About(d.First.Path).
+			Say("this document doesn't define any principles").Help("define each principle under a heading such as “### P1. Title”"))
+	}
+}
+
+func principleOutOfSequence(p *check.Pass, book *rulebook) {
+	traced, before := tracedTitles(book), map[int]*parse.Definition{}
+	expected := 1
+	for i, def := range book.defs {
+		if book.domain != nil && len(p.Config.IDs) > 0 {
+			expected = max(expected, def.Number) // teams leave gaps between their own ids
+		}
+		if def.Number != expected {
+			p.Report(book.outOfSequence(def, before[def.Number], expected, traced[expected]))
+		}
+		before[def.Number] = def
+		expected = nextNumber(book.defs[i:], expected)
+	}
+}
+
+// nextNumber returns the number that is expected after defs[0]. After a wrong number, the
+// next heading decides where the sequence continues.
+func nextNumber(defs []*parse.Definition, expected int) int {
+	if number := defs[0].Number; number != expected && len(defs) > 1 {
+		if next := defs[1].Number; next == number+1 || next == expected {
+			return next
+		}
+	}
+	return expected + 1
+}
+
+// tracedTitles are the titles in the trace table, by number.
+func tracedTitles(b *rulebook) map[int]string {
+	titles := map[int]string{}
+	if b.domain == nil || b.domain.Trace == nil {
+		return titles
+	}
+	for _, row := range b.domain.Trace.Rows {
+		if row.Mention != nil {
+			titles[row.Mention.Number] = folded(row.Mention.After())
+		}
+	}
+	return titles
+}
+
+// outOfSequence returns the finding for an unexpected number. same is an earlier heading
+// with that number, or nil. traced is the trace table's title for the expected number.
+func (b *rulebook) outOfSequence(def, same *parse.Definition, expected int, traced string) *diag.Diagnostic {
+	d := diag.At(b.file, def.NumberSpan, b.id(def.Number)).About(b.file.Path).
+		Say("this principle is numbered %s, but %s is expected here", b.id(def.Number), b.id(expected)).
+		Help("number the principles in order, starting with %s", b.id(1))
+	d.Group = b.file.Path // one move may put several headings out of order
+	if same != nil {
+		d.See(b.file, same.NumberSpan, "this principle is also "+d.Target)
+	}
+	if title := folded(def.Title); title != "" && strings.HasPrefix(traced, title) {
+		d.Suggest("use "+b.id(expected)+", as the trace table does", def.NumberSpan, b.id(expected))
+	}
+	return d
+}
+
+func principleUnapplied(p *check.Pass, d *corpus.Domain) {
+	applied := map[int]bool{}
+	documents := 0
+	for _, doc := range d.Documents {
+		if doc.Kind != corpus.KindDerived {
+			continue
+		}
+		if len(doc.StatedViolations()) < len(doc.Violations) {
+			return // a document that is still being written may apply more
+		}
+		documents++
+		for _, ref := range doc.References {
+			if ref.Role != corpus.InHeader || ref.Kind != corpus.ToPrinciple || ref.Domain != d {
+				continue
+			}
+			for _, principle := range principlesAt(doc, ref.Mention) {
+				applied[principle.Number] = true
+			}
+		}
+	}
+	if documents < 2 {
+		return // the first document rarely applies every principle
+	}
+	for _, principle := range d.Principles {
+		if id := principle.ID(); !applied[principle.Number] && !principle.Empty {
+			p.Report(diag.At(d.First.File, principle.Section.Span, id).Say("no document in %s applies %s", d.Path, fullName(principle)).
+				Help("add %s to the header of a document that applies it, or consider whether you still need the principle", id))
+		}
+	}
+}

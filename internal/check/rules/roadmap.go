@@ -1,0 +1,64 @@
+package rules
+
+import (
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/ledger"
+)
+
+func roadmapStatusMismatch(p *check.Pass) {
+	for _, fault := range check.Shared(p, ledger.Read).Conflicts() {
+		p.Report(fault)
+	}
+}
+
+func roadmapUncoveredRequirement(p *check.Pass) {
+	l := check.Shared(p, ledger.Read)
+	if len(l.Phases) == 0 {
+		return
+	}
+	named := map[string]bool{}
+	naming := map[*ledger.Phase]bool{}
+	for _, phase := range l.Phases {
+		for _, r := range phase.Named {
+			named[r.ID], naming[phase] = true, true
+		}
+	}
+	reported := map[*corpus.Entry]bool{} // one entry can be a range of ids
+	for _, r := range l.Requirements {
+		if l.Requirement(r.ID) != r || reported[r.Entry] {
+			continue // only the first row of an id counts
+		}
+		if found := uncovered(l, r, naming[r.Phase] && !named[r.ID]); found != nil {
+			reported[r.Entry] = true
+			p.Report(found)
+		}
+	}
+}
+
+// uncovered returns a finding if no phase covers a requirement. unnamed means that the row
+// of its phase lists other requirements, but no row lists this one.
+func uncovered(l *ledger.Ledger, r *ledger.Requirement, unnamed bool) *diag.Diagnostic {
+	found := diag.At(r.Register.Document.File, r.Mention.Span, r.ID)
+	switch {
+	case r.Place.Phase == 0:
+		found.Say("%s isn't assigned to a phase", r.ID).Help("add its milestone and phase, such as v0.4 P2")
+	case r.Phase == nil:
+		found.Span = r.Cell("phase", "since")
+		found.Say("%s is assigned to %s, which isn't in the roadmap", r.ID, r.Since).Help("assign it to a phase in the roadmap")
+	case r.Phase.Done() && !r.Met():
+		found.Span = r.Cell("status")
+		found.Say("%s is “%s”, but its phase %s is complete", r.ID, r.Status, r.Since).
+			Help("complete the requirement, move it to a later phase, or reopen the phase").See(l.Roadmap.File, r.Phase.StatusSpan, "the phase's status")
+	case unnamed:
+		found.Say("%s is assigned to %s, but the roadmap doesn't list it there", r.ID, r.Since).
+			Help("add the id to the phase's row").See(l.Roadmap.File, r.Phase.NumberSpan, "the phase's row")
+	default:
+		return nil
+	}
+	if found.Span.Len() == 0 {
+		found.Span = r.Mention.Span
+	}
+	return found
+}

@@ -1,0 +1,102 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+func siteAddressTakenInPart(p *check.Pass) {
+	for _, ref := range p.Corpus.References {
+		if ref.Asset && ref.Link != nil && ref.Status == corpus.Resolved {
+			p.Keep(ref.From, linkedFile{ref.Path, ref.From.File, pathSpan(ref)})
+		}
+	}
+}
+
+func siteAddressTaken(p *check.Pass) {
+	documents := map[string]int{} // by path, in lower case
+	for _, d := range p.Corpus.Documents {
+		documents[strings.ToLower(d.Path)]++
+	}
+	links := map[string]linkedFile{}
+	for _, l := range slices.Backward(check.Kept[linkedFile](p)) {
+		links[l.path] = l // the first one stays
+	}
+	for _, clash := range p.Corpus.Addresses().Clashes() {
+		switch {
+		case clash.Alias != "":
+			if p.Corpus.HoldsDomains() { // other site generators have their own rules for aliases
+				takenAlias(p, clash)
+			}
+		case clash.Document == nil:
+			movedFile(p, clash, links[clash.File])
+		case documents[strings.ToLower(clash.Document.Path)] == 1: // paths that differ only in case have their own finding
+			movedDocument(p, clash)
+		}
+	}
+}
+
+// A linkedFile is the first link to a file.
+type linkedFile struct {
+	path string
+	from *source.File
+	span source.Span
+}
+
+// takenAlias reports an alias whose address is already in use.
+func takenAlias(p *check.Pass, clash corpus.AddressClash) {
+	for _, alias := range aliasesOf(clash.Document) {
+		if page, ok := parse.AliasPage(alias.text); !ok || page != clash.Wanted || alias.text != clash.Alias {
+			continue
+		}
+		found := diag.At(clash.Document.File, alias.span, clash.Alias).
+			Say("the alias “%s” has no effect, because “%s” is already used by %s", clash.Alias, clash.Wanted, clash.By)
+		found.Severity = diag.Error
+		p.Report(found.Help("use the document's old path, or remove the alias"))
+		return
+	}
+}
+
+func movedDocument(p *check.Pass, clash corpus.AddressClash) {
+	d := clash.Document
+	p.Report(diag.At(d.File, d.TitleSpan, d.Path).Help("rename the document so that its URL can match its path").
+		Say("this document is published at “%s”, because “%s” is already used by %s", clash.Got, clash.Wanted, clash.By))
+}
+
+// movedFile reports a file at the first link to it.
+func movedFile(p *check.Pass, clash corpus.AddressClash, link linkedFile) {
+	p.Report(diag.At(link.from, link.span, clash.File).Help("rename the file so that its URL can match its path").
+		Say("the file “%s” is published at “%s”, because its own path is already used by %s", clash.File, clash.Got, clash.By))
+}
+
+// placed is a text of the front matter and its place.
+type placed struct {
+	text string
+	span source.Span
+}
+
+// aliasesOf are the old paths that the front matter of a document names.
+func aliasesOf(d *corpus.Document) []placed {
+	key, ok := d.Front.Keys["aliases"]
+	if !ok {
+		return nil
+	}
+	var out []placed
+	at := key.End
+	for _, text := range d.Aliases() {
+		i := strings.Index(d.File.Slice(source.Span{Start: at, End: d.Front.Span.End}), text)
+		if i < 0 || text == "" {
+			continue // written with escapes
+		}
+		span := source.Span{Start: at + i, End: at + i + len(text)}
+		at = span.End
+		out = append(out, placed{text, span})
+	}
+	return out
+}

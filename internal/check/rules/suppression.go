@@ -1,0 +1,142 @@
+package rules
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+func suppressionMalformed(p *check.Pass, d *corpus.Document) {
+	for _, s := range d.Strays {
+		if s.Inline {
+			p.Report(diag.At(d.File, s.Span, d.File.Slice(s.Span)).Say("this comment has no effect, because it isn't on its own line").
+				Help("put the comment on its own line, directly before the paragraph, list, or table"))
+		} else {
+			p.Report(unknownCommand(d, s))
+		}
+	}
+	for _, ig := range d.Ignores {
+		p.Report(malformedIgnore(p, d, ig))
+	}
+}
+
+// unknownCommand returns the finding for an unknown directive. It returns nil for a
+// misspelled marker whose unpaired partner already has a finding.
+func unknownCommand(d *corpus.Document, s *parse.Stray) *diag.Diagnostic {
+	near := check.Nearest(s.Word, []string{"ignore", "begin", "end"})
+	if near != "ignore" && slices.ContainsFunc(d.Problems, func(problem *diag.Diagnostic) bool { return problem.Rule == "generated/markers" }) {
+		return nil
+	}
+	found := diag.At(d.File, s.WordSpan, s.Word).Say("unknown directive “%s”", s.Word).
+		Help("use atelier:ignore, atelier:begin, or atelier:end, as in <!-- atelier:ignore group/rule: reason -->")
+	if strings.HasPrefix(s.Word, "ignore") {
+		near = "ignore"
+	}
+	switch {
+	case near == "":
+	case strings.HasPrefix(strings.ToLower(s.Word), near):
+		found.Message = fmt.Sprintf("this comment doesn't start with “atelier:%s” and a space, so it has no effect", near)
+	default:
+		found.Message += fmt.Sprintf("; did you mean “%s”?", near)
+	}
+	return found
+}
+
+// malformedIgnore checks that a comment names a current rule and gives a reason.
+func malformedIgnore(p *check.Pass, d *corpus.Document, ig *parse.Ignore) *diag.Diagnostic {
+	now, former := check.Current(ig.Rule)
+	found := &diag.Diagnostic{File: d.File, Span: ig.RuleSpan, Target: ig.Rule}
+	switch {
+	case p.Known(now) && ig.Reason == "":
+		found.Span = ig.Span
+		found.Message = fmt.Sprintf("this comment ignores “%s” without a reason, so it has no effect", ig.Rule)
+		found.Hint = "add the reason after a colon: <!-- atelier:ignore " + now + ": reason -->"
+	case former != "" && now == "":
+		found.Severity, found.Message, found.Hint = diag.Warning, former, "remove the comment"
+		removeComment(found, ig.Span)
+	case former != "" && p.Known(now):
+		found.Severity, found.Message, found.Hint = diag.Warning, former, "use the new name"
+		found.Correct(changeTo(now), ig.RuleSpan, now)
+	case p.Known(ig.Rule):
+		return nil
+	default:
+		found.Message, found.Hint = unknownRule(p, ig.Rule)
+	}
+	return found
+}
+
+// unknownRule explains why a text isn't the name of a rule.
+func unknownRule(p *check.Pass, name string) (message, hint string) {
+	hint = "use the form <!-- atelier:ignore group/rule: reason -->; to list the rules, run atelier rules"
+	first, _, _ := strings.Cut(name, ",")
+	switch {
+	case name == "":
+		return "this comment doesn't name a rule", hint
+	case p.Known(strings.TrimSpace(first)):
+		return fmt.Sprintf("a comment can ignore only one rule, not “%s”", name), "write one comment per rule"
+	case slices.ContainsFunc(p.Rules, func(r *check.Rule) bool { return r.Group() == name }):
+		return fmt.Sprintf("“%s” is a group, but a comment can ignore only a rule", name), "name the rule; to list the rules of the group, run atelier explain " + name
+	}
+	names := source.Map(p.Rules, func(r *check.Rule) string { return r.Name })
+	return fmt.Sprintf("unknown rule “%s”%s", name, orNearest(name, names)), hint
+}
+
+// removeComment adds the fix that removes a comment and its lines.
+func removeComment(found *diag.Diagnostic, comment source.Span) *diag.Diagnostic {
+	return found.Suggest("remove the comment", linesOf(found.File, comment), "").SafeIf(!partsBlocks(found.File, comment))
+}
+
+func suppressionUnused(p *check.Pass, d *corpus.Document) {
+	for _, ig := range d.Ignores {
+		// The comment may still be needed if its rule didn't run or can't see the text.
+		if ig.Reason != "" && !p.Silences(ig) && p.Ran(ig.Rule) && !d.HidesText() {
+			found := diag.At(d.File, ig.RuleSpan, ig.Rule).Say("this comment has no effect: %s finds nothing here", ig.Rule).
+				Help("remove the comment, or move it directly before the paragraph, list, or table")
+			p.Report(removeComment(found, ig.Span))
+		}
+	}
+}
+
+// partsBlocks reports whether a comment may separate two lists, or a list and a code block.
+func partsBlocks(file *source.File, span source.Span) bool {
+	below := strings.TrimLeft(file.From(span.End), "\n")
+	return below != "" && strings.ContainsRune(" \t-*+0123456789", rune(below[0]))
+}
+
+// linesOf extends a span that fills its lines to include the newline. If there are blank
+// lines on both sides, it includes one of them.
+func linesOf(file *source.File, span source.Span) source.Span {
+	first, last := file.LineSpan(file.Line(span.Start)), file.LineSpan(file.Line(span.End))
+	if first.Start != span.Start || last.End != span.End {
+		return span
+	}
+	end := min(last.End+1, file.Size())
+	above := strings.TrimSuffix(file.Slice(source.Span{End: first.Start}), "\n")
+	if (above == "" || strings.HasSuffix(above, "\n")) && end < file.Size() && strings.HasPrefix(file.From(end), "\n") {
+		end++
+	}
+	return source.Span{Start: first.Start, End: end}
+}
+
+func baselineStale(p *check.Pass) {
+	if p.Baseline == nil {
+		return
+	}
+	entries, spans := p.Baseline.Stale()
+	for i, e := range entries {
+		rule, message := check.Current(e.Rule)
+		if !p.Ran(rule) && p.Known(rule) {
+			continue // the rule didn't run
+		}
+		if rule != "" {
+			message = fmt.Sprintf("this %s finding in %s has been fixed, but is still in the baseline: %s", rule, e.Path, e.Message)
+		}
+		p.Report(&diag.Diagnostic{File: p.Baseline.File, Span: spans[i], Target: e.Fingerprint, Message: message, Hint: "run atelier baseline prune"})
+	}
+}

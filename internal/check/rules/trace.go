@@ -1,0 +1,186 @@
+package rules
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/parse"
+	"atelier/internal/source"
+)
+
+func traceCoverageClaim(p *check.Pass, d *corpus.Domain) {
+	if d.Trace == nil {
+		return
+	}
+	wrongCounts(p, d)
+	var traced []int
+	for _, row := range d.Trace.Rows {
+		traced = append(traced, row.Numbers()...)
+	}
+	traced = sortedSet(traced)
+	total := len(sortedSet(source.Map(p.Corpus.Cores, func(core *corpus.Core) int { return core.Number })))
+	for _, claim := range d.First.Coverage {
+		// An undefined core has its own finding.
+		if !aboutPrinciple(d, claim) && !undefinedCore(d.First, claim.Touched) {
+			p.Report(wrongCoverage(p.Corpus, d, claim, traced, total))
+		}
+	}
+}
+
+func sortedSet(numbers []int) []int { return slices.Compact(slices.Sorted(slices.Values(numbers))) }
+
+// aboutPrinciple reports whether a claim is in the statement of a principle, and so may be
+// about that principle alone. A statement that runs into the trace table doesn't count.
+func aboutPrinciple(d *corpus.Domain, claim *parse.CoverageClaim) bool {
+	return slices.ContainsFunc(d.Principles, func(p *corpus.Principle) bool {
+		return p.Statement.Contains(claim.Span.Start) && !p.Statement.Contains(d.Trace.Table.Span.Start)
+	})
+}
+
+// wrongCoverage compares the three parts of “7 of 8 core principles (C1, …)” with the
+// traced cores and the total number of cores, which is 0 if it is unknown.
+func wrongCoverage(c *corpus.Corpus, d *corpus.Domain, claim *parse.CoverageClaim, traced []int, total int) *diag.Diagnostic {
+	file := d.First.File
+	found := diag.At(file, claim.Span, fmt.Sprintf("%d of %d", claim.Count, claim.Of))
+	var edits []diag.Edit
+	var facts []string
+	if claim.Count != len(traced) {
+		edits = append(edits, diag.Edit{File: file, Span: claim.CountSpan, Text: strconv.Itoa(len(traced))})
+	}
+	claimed := found.Target + " core principles"
+	if listed := sortedSet(corpus.CoreNumbers(claim.Touched)); len(listed) > 0 && !slices.Equal(listed, traced) {
+		claimed += " (" + coreList(listed) + ")"
+		edits = append(edits, diag.Edit{File: file, Span: claim.ListSpan, Text: coreList(traced)})
+	}
+	if len(edits) > 0 {
+		facts = append(facts, fmt.Sprintf("the trace table covers %d (%s)", len(traced), coreList(traced)))
+		found.See(file, d.Trace.Table.Header[0].Span, "the trace table")
+	}
+	if total > 0 && claim.Of != total {
+		edits = append(edits, diag.Edit{File: file, Span: claim.OfSpan, Text: strconv.Itoa(total)})
+		facts = append(facts, fmt.Sprintf("the core document defines %d", total))
+		found.See(c.Core.File, c.Core.TitleSpan, "the core document")
+	}
+	switch len(edits) {
+	case 0:
+		return nil
+	case 1:
+		found.Span = edits[0].Span
+	}
+	if _, err := strconv.Atoi(file.Slice(claim.CountSpan)); err == nil { // not spelled out
+		found.Fix = &diag.Fix{Title: "update the text", Edits: edits}
+	}
+	return found.Say("the text claims %s, but %s", claimed, source.List(facts, "and")).Help("correct the text or the trace table")
+}
+
+var (
+	// countWords start at five, because "these two principles" usually means some of them.
+	countWords = strings.Fields("five six seven eight nine ten eleven twelve thirteen fourteen fifteen")
+	countClaim = regexp.MustCompile(`\b(?:[Tt]hese|[Aa]ll|[Tt]he|has) (\w+) (?:principles|P-rules)\b( (?:of|in|that|which|with|from)\b)?`)
+)
+
+// wrongCounts checks phrases such as "these ten principles" before a domain's first principle
+// and after its last one.
+func wrongCounts(p *check.Pass, d *corpus.Domain) {
+	n := len(d.Principles)
+	for _, b := range d.First.Blocks {
+		between := n == 0 || d.Principles[0].Section.Span.Start <= b.Span.Start && b.Span.Start < d.Principles[n-1].Statement.End
+		if text := b.Prose.Text; between || !strings.Contains(text, " principles") && !strings.Contains(text, " P-rules") {
+			continue
+		}
+		for _, at := range countClaim.FindAllStringSubmatchIndex(b.Prose.Text, -1) {
+			word := b.Prose.Text[at[2]:at[3]]
+			count, _ := strconv.Atoi(word)
+			if i := slices.Index(countWords, word); i >= 0 {
+				count = 5 + i
+			}
+			if count >= 5 && count != n && at[4] < 0 {
+				found := diag.At(d.First.File, b.Prose.Span(at[2], at[3]), word).See(d.First.File, d.Trace.Table.Header[0].Span, "the trace table")
+				found.Severity = diag.Warning
+				p.Report(found.Say("the text says that there are %s principles, but this document defines %d", word, n).Help("correct the number"))
+			}
+		}
+	}
+}
+
+func traceProseMismatch(p *check.Pass, d *corpus.Domain) {
+	missingReasons(p, d)
+	for _, principle := range d.Principles {
+		// A missing row, an empty cell, and an undefined core have their own findings.
+		if row := principle.Row; row != nil && len(row.Cores) > 0 && len(principle.Definition.Cores) > 0 && !undefinedCore(d.First, principle.Definition.Cores) {
+			p.Report(proseMismatch(principle))
+		}
+	}
+}
+
+func proseMismatch(p *corpus.Principle) *diag.Diagnostic {
+	prose, traced := corpus.CoreNumbers(p.Definition.Cores), p.Row.Numbers()
+	onlyProse, onlyRow := without(prose, traced), without(traced, prose)
+	if len(onlyProse)+len(onlyRow) == 0 {
+		return nil
+	}
+	file, cell := p.Domain.First.File, p.Row.Cells[1]
+	found := diag.At(file, cell.Span, p.ID()).
+		Say("%s derives from %s in the trace table, but from %s in its text", p.ID(), coreList(traced), coreList(prose)).
+		Help("name the same core principles in the row and in the “derives from” sentence").
+		See(file, mentionsSpan(p.Definition.Cores), "the text of "+p.ID())
+	if onlyCores.MatchString(file.Slice(cell.Span)) {
+		found.Suggest("use the core principles from the text", cell.Span, coreList(append(without(traced, onlyRow), onlyProse...)))
+	}
+	return found
+}
+
+// without returns the numbers that aren't in others, in order.
+func without(numbers, others []int) []int {
+	return source.Filter(numbers, func(n int) bool { return !slices.Contains(others, n) })
+}
+
+// onlyCores matches a cell that a fix can replace without losing other text.
+var onlyCores = regexp.MustCompile(`^(?:C\d+|[ ,–/-])*$`)
+
+// mentionsSpan covers the mentions that are in the same block as the first mention.
+func mentionsSpan(mentions []*parse.Mention) source.Span {
+	span := mentions[0].Span
+	for _, m := range mentions {
+		if m.Block == mentions[0].Block {
+			span.End = max(span.End, m.Span.End)
+		}
+	}
+	return span
+}
+
+// missingReasons reports principles whose text names no core, if most principles of the domain do.
+func missingReasons(p *check.Pass, d *corpus.Domain) {
+	silent := source.Filter(d.Principles, func(p *corpus.Principle) bool {
+		return len(p.Definition.Cores) == 0 && !anyCore.MatchString(d.First.File.Slice(p.Statement))
+	})
+	for _, principle := range silent {
+		if row := principle.Row; 2*len(silent) < len(d.Principles) && row != nil && len(row.Cores) > 0 {
+			found := diag.At(d.First.File, principle.Section.Span, principle.ID()).See(d.First.File, row.Cores[0].Span, "its trace row")
+			found.Severity = diag.Warning
+			p.Report(found.Say("%s derives from %s in the trace table, but its text doesn't name a core principle", principle.ID(), coreList(row.Numbers())).
+				Help("add a sentence such as “This derives from `%s` (the reason).”", row.Cores[0].Text))
+		}
+	}
+}
+
+var anyCore = regexp.MustCompile(`\bC\d`)
+
+// undefinedCore reports whether one of the cores is known not to exist.
+func undefinedCore(d *corpus.Document, cores []*parse.Mention) bool {
+	return slices.ContainsFunc(cores, func(m *parse.Mention) bool {
+		ref := d.Reference(m)
+		return ref != nil && ref.Status == corpus.Dangling
+	})
+}
+
+// fullName is "P4 Title".
+func fullName(p *corpus.Principle) string {
+	return p.ID() + strings.TrimRight(" "+source.OneLine(p.Title), " ")
+}

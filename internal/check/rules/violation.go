@@ -1,0 +1,65 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/diag"
+	"atelier/internal/source"
+)
+
+func violationConflictingPrinciple(p *check.Pass, d *corpus.Domain) {
+	byWords := map[string][]*corpus.Violation{}
+	for _, doc := range source.Filter(d.Documents, hasRules) {
+		for _, v := range doc.Violations {
+			words := folded(beforeParenthesis(v.Text))
+			if primary, _ := v.Breaches(); words != "" && len(primary) > 0 {
+				byWords[words] = append(byWords[words], v)
+			}
+		}
+	}
+	for _, rows := range byWords {
+		if conflict(rows) {
+			p.Report(conflictingPrinciple(d, rows))
+		}
+	}
+}
+
+// beforeParenthesis is the text of a violation without its explanation.
+func beforeParenthesis(text string) string {
+	text, _, _ = strings.Cut(text, "(")
+	return strings.TrimSpace(text)
+}
+
+// conflict reports whether rows in two documents have different primary principles.
+func conflict(rows []*corpus.Violation) bool {
+	documents, sets := false, false
+	for _, v := range rows[1:] {
+		documents = documents || v.Document != rows[0].Document
+		sets = sets || breachSet(v) != breachSet(rows[0])
+	}
+	return documents && sets
+}
+
+// breachSet is the primary breaches of a row in order of number: "P5 and P6".
+func breachSet(v *corpus.Violation) string {
+	primary, _ := v.Breaches()
+	return principleNames(v.Document, slices.SortedFunc(slices.Values(primary), func(a, b *corpus.Principle) int {
+		return cmp.Or(strings.Compare(a.Domain.Path, b.Domain.Path), a.Number-b.Number)
+	}))
+}
+
+func conflictingPrinciple(d *corpus.Domain, rows []*corpus.Violation) *diag.Diagnostic {
+	first := rows[0]
+	found := diag.At(first.Document.File, first.Cells[1].Span, beforeParenthesis(first.Text))
+	said := []string{breachSet(first) + " here"}
+	for _, v := range rows[1:] {
+		said = append(said, breachSet(v)+" in "+strings.TrimPrefix(v.Document.Path, d.Path+"/"))
+		found.See(v.Document.File, v.Cells[1].Span, "it breaches "+breachSet(v)+" here")
+	}
+	return found.Say("%s breaches %s", inQuotes(found.Target), source.List(said, "and")).
+		Help("name the same principle in each row, or reword the rows to show how they differ")
+}
