@@ -49,24 +49,6 @@ accessibility/P5/maximum-scale1-in-viewport-declaration:
   breach: people can't zoom in
   fine: the declaration has no limit
 
-accessibility/P7/irreversible-order-placed-by-single-press:
-  files: interface code
-  when: '\bon(Click|Press)=\{.*\b(handle|on)?([dD]elete|[dD]estroy)\w*|@click="[^"]*\b(delete|destroy)\w*'
-  unless: '(?i)confirm|dialog|modal|undo'
-  match: '<Button onClick={() => deleteOrder(id)}>'
-  look: what happens after one wrong click
-  breach: the data is gone
-  fine: the program asks first, or people can undo it
-
-accessibility/P8/search-results-replaced-in-silence:
-  files: interface code
-  when: '(?i)\b(copied|saved|saving|is_?saving)\b.{0,10}(&&|\?).*(copied|saved|saving)'
-  unless: 'aria-live|role="(status|alert)"'
-  match: '{copied ? "Copied!" : "Copy"}'
-  look: what a screen reader says after the click
-  breach: nothing
-  fine: a live region contains the text
-
 accessibility/P9/paste-blocked-in-field-for-password:
   files: interface code
   when: 'onPaste=\{.*preventDefault|@paste\.prevent|<input[^>]*type="password"[^>]*auto[cC]omplete="off"|<input[^>]*auto[cC]omplete="off"[^>]*type="password"'
@@ -186,6 +168,7 @@ accessibility/P7/placeholder-label:
 accessibility/P2/reordering-by-drag:
   files: interface
   when: '\bdraggable=|onDragStart|@dragstart|Sortable\.create|new Sortable|<draggable|<Draggable\b|useSortable\(|cdkDrag\b|sortablejs'
+  except: 'false'
   unless: 'KeyboardSensor|keydown|onKeyDown'
   match: '<li draggable="true">'
   look: another way to move an item

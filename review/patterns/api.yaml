@@ -54,14 +54,6 @@ api/P4/list-operation-without-maximum-page-size:
     breach: one request can ask for everything
     fine: a maximum is enforced on each path
   - files: code
-    when: '(\b(app|r|g|api)|[rR]outer)\.(?i:get)\([''"`][^''"`]*/[a-z-]+s/?[''"`]|\.findMany\(\)|\.findAll\(\)'
-    unless: '(?i)limit|page|offset|cursor|take|stats|status|settings|first'
-    match: router.get("/orders", list)
-    not: 'router.get("/me/orders/:id", show)'
-    look: how many rows the answer can have after some years
-    breach: nothing limits them
-    fine: there can only be a few
-  - files: code
     when: '(?i)\b(param|query)\w*\(.*"(limit|per_?page|page_?size)"|\w+Param\(.*"limit"'
     match: 'n := queryInt(r, "limit")'
 
@@ -129,15 +121,6 @@ api/P8/429-without-retry-after-or-limit-appears:
   breach: clients can't know when to return
   fine: Retry-After says when, and the limit is documented
 
-api/P9/endpoint-switched-off-after-notice:
-  files: code
-  when: '(\b(app|r|mux|e|g|api|bp|group|fastify|server)|[rR]outer)\.(?i:get|post|put|patch|delete|handle|handlefunc|route)\([''"`]([A-Z]+ )?[/"]|^\s*(@|\[Http)(Get|Post|Put|Patch|Delete)(Mapping)?\b|^\s*@(GET|POST|PUT|DELETE)$|^\s*\.routes?\(|Route::(get|post|put|delete)\(|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b|^\s*path\("|^\s*(get|post|put|patch|delete) [:"'']'
-  removed: true
-  match: router.get("/users", list)
-  look: the clients that still call the operation
-  breach: some of them fail after the release
-  fine: the count of calls is zero
-
 api/P3/field-errors-reported-one-at-time:
   files: code
   when: &refusal 'status\(400\)|[bB]ad_?[rR]equest|BAD_REQUEST|abort\(400|status(_code)?[:=] ?400|codes\.InvalidArgument|ValidationError\('
@@ -158,11 +141,3 @@ api/P3/amounts-or-limits-exist-only-inside:
   look: the body of this error response
   breach: a client must parse the sentence to learn the limit
   fine: the limit also has a field of its own
-
-api/P8/page-size-or-rate-lowered:
-  files: code
-  when: '\bthrottle_(classes|scope) =|\brate_?[lL]imit(er)?\(|@Throttle\(|throttle\([''"]|RateLimit(er)?\(|^\s*rate_limit '
-  match: '    throttle_scope = "orders"'
-  look: the clients that send the most requests today
-  breach: some of them fail after the release
-  fine: the limit is far above their use, or they know about it

@@ -175,7 +175,7 @@ data/P6/column-type-altered-in-place:
 data/P6/column-dropped-while-report-still-reads:
   files: [migration !tests, '**/*.sql']
   when: '(?i)^[^-#/]*(drop column|\bremove_column\b|RemoveField\(|drop_column\(|dropColumn\(|removeColumn\()'
-  unless: '(?i)add column|add_column|def down|downgrade|AddField'
+  unless: '(?i)add column|add_column|def down|downgrade|AddField|goose down'
   match: 'ALTER TABLE t DROP COLUMN a;'
   look: 'the readers of the column: old instances, reports, exports'
   breach: one of them still reads it

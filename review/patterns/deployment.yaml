@@ -63,10 +63,12 @@ deployment/P7/configuration-accepted-with-unknown-keys:
 
 deployment/P10/test-stage-without-time-limit-40:
   files: workflow
-  when: '^\s*runs-on:'
-  unless: timeout-minutes
+  when: '^  [\w-]+:$'
+  contains: 'runs-on:'
+  except: timeout-minutes
+  near: '(?i)run: .*test|pytest|rspec|playwright'
   common: true
-  match: 'runs-on: ubuntu-latest'
+  match: "jobs:\n  test:\n    runs-on: ubuntu-24.04\n    steps:\n      - run: make test"
   look: how long a hanging job runs
   breach: it blocks merges for hours
   fine: a time limit ends it

@@ -9,10 +9,18 @@ documentation/P2/behaviour-changed-in-one-pull-request:
     fine: the setting is only for developers
   - files: 'code !**/{examples,scripts,tools}/**'
     without: docs
-    when: '(process\.env\.|[gG]etenv\([''"]|environ(\.get\(|\[)[''"]|env::var\("|ENV(\.fetch\(|\[)[''"])[A-Z]+_[A-Z]|add_argument\(|@click\.option\(|[fF]lags?(\(\))?\.(String|Bool|Int|Duration)\w*\(|#\[(arg|clap)\(.*long|viper\.SetDefault\(|\.option\([''"]-'
-    except: NODE_ENV
+    when: 'add_argument\(|@click\.option\(|[fF]lags?(\(\))?\.(String|Bool|Int|Duration)\w*\(|#\[(arg|clap)\(.*long|viper\.SetDefault\(|\.option\([''"]-'
     common: true
     match: parser.add_argument("--dry-run")
+    look: the page that lists settings and options
+    breach: users can learn about the new setting only from the code
+    fine: the page is generated from this code
+  - files: ['code **/*{config,Config,settings,env}*', 'code **/{config,conf,settings}/**']
+    without: docs
+    when: '(process\.env\.|[gG]etenv\([''"]|environ(\.get\(|\[)[''"]|env::var\("|ENV(\.fetch\(|\[)[''"])[A-Z]+_[A-Z]'
+    except: NODE_ENV
+    common: true
+    match: 'LIMIT = os.getenv("UPLOAD_LIMIT")'
     look: the page that lists settings and options
     breach: users can learn about the new setting only from the code
     fine: the page is generated from this code
@@ -61,6 +69,7 @@ documentation/P4/limit-written-as-number-in-prose:
 documentation/P4/field-description-made-of-words:
   files: code
   when: '@param (\{[^}]*\} )?\$?\w+ (- )?([Tt]he )?\w+\.?$|^\s*/// (<summary>)?(Gets or sets|Returns|Gets|Sets) the \w+\.?(</summary>)?$|^\s*// [A-Z]\w+ (returns|gets|sets|is) (the |a )?\w+\.?$'
+  except: ' is \w+\.?$'
   comments: true
   match: '// Name returns the name.'
   look: what a reader doesn't know from the name

@@ -7,7 +7,7 @@ frontend/P1/global-store-contains-lists-fetched:
   fine: the store has an age, or the server sends changes
 
 frontend/P2/filter-lost-on-reload:
-  files: javascript code
+  files: ['javascript code **/{pages,views,routes,app}/**', 'javascript code **/*{Page,List,Table,View}.*']
   when: '\[(search|filter|query|page|sort|selectedTab|activeTab|currentPage|searchTerm|searchQuery|\w*Filters?)\w*, set\w+\] = useState|const (search|filter|sort)\w* = (ref|\$state)\('
   unless: '(?i)searchParams|useQueryState|router.query'
   match: 'const [search, setSearch] = useState("")'
@@ -131,6 +131,7 @@ frontend/P4/handler-submits-by-script-where-form:
 frontend/P8/fixed-id-inside-component:
   files: 'interface code **/{components,_*}{,/**}'
   when: '(^|\s)id="[a-z][\w-]*"'
+  except: '<(?i:input|select|textarea)|^\s*id='
   match: '<div id="tooltip" role="tooltip">'
   look: how often a page can show the component
   breach: two of them disturb each other
@@ -138,7 +139,7 @@ frontend/P8/fixed-id-inside-component:
 
 frontend/P9/state-serialised-into-script-element:
   files: interface code
-  when: '^\s*(\w+: |(const|let|var) \w+ = )[''"]\{\{ ?[\w.]+ ?\}\}[''"][,;]?$|<script[^>]*>.*(\|\s*safe|\.to_json|raw\b|JSON\.stringify)|\{\{[^}]*\|\s*safe\s*\}\}[,;]?$'
+  when: '^\s*(\w+: |(const|let|var) \w+ = )([''"]\{\{ ?[\w.]+ ?\}\}[''"]|\{\{.*\| ?safe)|<script[^>]*>.*(\|\s*safe|\.to_json|raw\b|JSON\.stringify)'
   unless: 'escapejs|json_script|tojson'
   match: '  query: ''{{ search.q }}'','
   look: 'values that contain a quote, a line break, or </script>'
@@ -218,8 +219,7 @@ frontend/P6/failure-shown-without-saying-kind:
 
 frontend/P9/right-checked-by-hiding-button:
   files: interface code
-  when: '(v-if="|:?disabled=["{]|\{(#if )?)!?[\w.?$]*\b(is_?[aA]dmin|isOwner|can[A-Z]\w+|hasPermission)\b'
-  except: 'can(Submit|Save|Scroll|Go|Next|Prev|Undo|Redo)|import|\} ='
+  when: '(v-if="|:?disabled=["{]|^\s*\{(#if )?)!?[\w.?$]*\b(is_?[aA]dmin|isOwner|can(Edit|Delete|Manage|Create|Update|Write)\w*|hasPermission)\b'
   match: '{isAdmin && <Delete />}'
   look: the handler on the server for this action
   breach: it accepts the request from any user

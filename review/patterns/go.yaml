@@ -177,21 +177,3 @@ go/P8/local-replace-committed-on-main-branch:
   look: whether the folder is in the same repository
   breach: the build needs a folder that only one computer has
   fine: the folder is part of this repository
-
-go/P8/method-added-to-exported-interface:
-  files: 'go code edited !**/internal/**'
-  when: '^\t[A-Z]\w*\(.*\)'
-  inside: '^type [A-Z]\w* interface'
-  match: "type Store interface {\n\tCount() int"
-  look: implementations of this interface in other modules
-  breach: they no longer compile after a minor update
-  fine: no other module imports the package
-
-go/P8/go-line-of-library-raised:
-  files: '**/go.mod edited'
-  when: '^go 1\.'
-  renewed: true
-  match: go 1.26
-  look: the code that needs the newer version
-  breach: there is none, and users of the library must upgrade anyway
-  fine: the module is an application

@@ -39,6 +39,7 @@ performance/P6/cache-whose-greatest-age-nobody-agreed:
 performance/P3/n-plus-one:
   - files: code
     when: '\.objects\.(get|filter|exclude)\(|\b[A-Z]\w+(\.|::)(find_by|where|find)\b|(?i:(\bdb|\btx|store|storage|repo|repos|repository|prisma|session|cursor|dao)\.(\w+\.)?(query|exec|get\w|find|select|count|list))|await [\w.]*\b(find|get|query|count)[A-Z]\w*\(|\.(Get|Find|Load|Count|List)\w*\(ctx\b|\bconn\)\.await'
+    except: '(?i)session\.get\w|localStorage|sessionStorage'
     inside: *loop
     match: ["for o in orders:\n  User.objects.get(pk=o.user)", "for _, o := range orders {\n  store.GetUser(o.User)"]
     not: "for o in Order.objects.filter(open=True):\n  print(o)"

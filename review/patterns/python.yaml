@@ -173,14 +173,6 @@ python/P3/mock-without-spec-for-interface:
   breach: a method that the class doesn't have any more still works in the test
   fine: the mock has a spec, or stands for a plain function
 
-python/P7/patch-of-defining-module-for-name:
-  files: tests python
-  when: '\bpatch\(\s*[''"](random|time|datetime|os|requests|subprocess|shutil|json|uuid|socket)\.'
-  match: '@patch("requests.get")'
-  look: how the tested module imports the name
-  breach: 'it uses "from … import", so the real function runs'
-  fine: it calls the function through the module
-
 python/P1/pytestraisesexception-around-several-lines:
   files: tests python
   when: '(pytest\.raises|assertRaises)\((Exception|BaseException)\)'

@@ -7,7 +7,7 @@ security/P1/service-trusts-header-such-as-x-user-id:
   fine: the header is signed, or the connection proves the sender
 
 security/P2/sql-shell-or-html-put-together:
-  - files: code
+  - files: 'code !**/*{text,message,subject}*'
     when: 'dangerouslySetInnerHTML|\.innerHTML\s*\+?= ?[^''" ]|v-html=|\bmark_safe\(|\|\s*safe\b|[^''"]\.html_safe\b|template\.HTML\(|\{@html|shell=True|os\.system\(|\b(exec|execSync)\(\s*(`[^`]*\$\{|[''"][^''"]*[''"] \+)|exec\.Command\("(sh|bash)", "-c"|Runtime\.getRuntime\(\)\.exec\('
     unless: '(?i)sanitize|purify|escape'
     match: ['el.innerHTML = name', '<p v-html="text">', 'subprocess.run(cmd, shell=True)']
@@ -169,7 +169,7 @@ security/P2/request-body-copied-into-database-object:
 
 security/P2/type-naming-serialisation-read-from-cookie-queue:
   files: code
-  when: 'pickle\.loads?\(|yaml\.load\(|ObjectInputStream\(|\bunserialize\(|Marshal\.load|BinaryFormatter|torch\.load\('
+  when: 'pickle\.loads?\(|yaml\.load\(|ObjectInputStream\(|\bunserialize\(|Marshal\.load|BinaryFormatter'
   unless: 'SafeLoader|weights_only=True'
   match: 'o = pickle.loads(data)'
   look: who can write this data

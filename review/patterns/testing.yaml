@@ -156,6 +156,7 @@ testing/P1/branches-or-loops-with-conditions-inside:
 testing/P2/boundary-tested-from-one-side:
   files: [tests, rust]
   when: '(?i)^\s*(async |pub |public )?(it|test|def|func|fn|void|scenario)\b.*(too_? ?(many|long|large|big|short|small)|exceed|(over|above|below|under|beyond)_? ?(the_? ?)?(limit|max|min)|out_? ?of_? ?(range|bounds)|max_? ?(size|length|limit|items|entries|count))'
+  except: 'def [^t]'
   match:
     - 'it("rejects names that are too long", () => {'
     - 'def test_exceeds_limit(self):'
@@ -257,13 +258,3 @@ testing/P3/elapsed-time-asserted-in-functional-test:
     look: what a busy machine does to this limit
     breach: the test fails if the machine is slow
     fine: the clock is fake
-
-testing/P1/test-deleted-because-it-never-failed:
-  files: tests
-  when: '^\s*(async )?((it|test)\([''"`]|def test_\w+\(|func Test[A-Z]\w*\(|@Test\b|#\[test\]|#\[tokio::test|(it|test) [''"].*do$)'
-  removed: true
-  common: true
-  match: 'it("charges once", () => {'
-  look: whether the promise in its name still holds, and which test checks it now
-  breach: the behavior still exists, and nothing tests it
-  fine: the behavior is gone, or another test covers it

@@ -7,16 +7,6 @@ typescript/P1/processenvport-read-in-middle-of-program:
   breach: a missing variable shows up hours later
   fine: the program checks all variables at its start
 
-typescript/P1/interface-written-by-hand-beside-schema:
-  files: typescript code
-  when: '^export (interface|type) \w*(Response|Request|Payload|Dto|DTO)\b'
-  unless: 'z\.infer|Static<|InferType'
-  common: true
-  match: 'export interface OrderResponse {'
-  look: the schema or the server's type for the same data
-  breach: there are two descriptions, and nothing compares them
-  fine: this is the only one
-
 typescript/P2/optional-fields-whose-presence-depends:
   files: typescript code
   when: '^(export )?(interface \w+|type \w+ =) \{$'
@@ -97,17 +87,10 @@ typescript/P5/promiserace-with-timer-as-only-time:
   breach: the request continues after the time limit
   fine: a signal ends it
 
-typescript/P6/synchronous-file-compression-or-hash-calls:
-  files: 'javascript code **/{routes,api,controllers,handlers,server,services}/**'
-  when: '\b(readFile|writeFile|exec|gzip|gunzip|pbkdf2|scrypt|hash|compare)Sync\('
-  match: 'const page = readFileSync(path)'
-  look: who calls this function
-  breach: a request does, so all other requests wait
-  fine: it runs once at the start, or in a command-line tool
-
 typescript/P6/promiseall-over-list-of-unknown-length:
   files: javascript code
   when: 'Promise\.(all|allSettled)\(($|[^\[])'
+  contains: '\.map\('
   unless: 'pLimit|p-limit|limit\(|chunk|batch'
   match: 'await Promise.all(users.map((u) => send(u)))'
   not: 'await Promise.all([a(), b()])'
