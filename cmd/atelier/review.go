@@ -55,7 +55,7 @@ fails.`,
 var reviewBlocks = &blockMaker{
 	name: "review checklist", command: "atelier review update", render: review.Render, pages: review.Pages,
 	folder: func(c *config.Config) string { return c.Review },
-	inputs: []string{"principle", "trace", "violation", "anti-pattern", "source", "review/malformed-signoffs", "generated/markers", "generated/unknown-block"},
+	inputs: []string{"principle", "trace", "violation", "anti-pattern", "source", "generated/markers", "generated/unknown-block"},
 }
 
 // suggest adds the nearest name to an error about one that the corpus has not.

@@ -1,14 +1,16 @@
 package review
 
 import (
+	"fmt"
 	"slices"
+	"sort"
 	"strings"
 
 	"atelier/internal/corpus"
 	"atelier/internal/matrix"
 )
 
-// The names of the blocks, as they stand in atelier:begin markers.
+// The names of the blocks, as written in atelier:begin markers.
 const (
 	AgentChecklist = "agent-checklist"
 	PeerChecklist  = "peer-checklist"
@@ -22,50 +24,62 @@ const (
 	peerPage  = "peer-review-checklist.md"
 )
 
-// Pages are the files of the review folder that hold blocks.
+// Pages are the files of the review folder that contain blocks.
 var Pages = []matrix.Page{
-	{Name: agentPage, Title: "Agent Checklist", Sentence: "Mistakes to look for, for a coding agent that has only the change and the corpus.", Blocks: []string{AgentChecklist}},
-	{Name: peerPage, Title: "Peer Review Checklist", Sentence: "Mistakes to look for, for the engineer who approves a change.", Blocks: []string{PeerChecklist}},
+	{Name: agentPage, Title: "Agent Checklist", Sentence: "Principles to check, for a coding agent that has only the change and the corpus.", Blocks: []string{AgentChecklist}},
+	{Name: peerPage, Title: "Peer Review Checklist", Sentence: "Principles to check, for the engineer who approves a change.", Blocks: []string{PeerChecklist}},
 }
 
-// Render makes the text of a block, without its markers. It holds no lines, so
-// that an edit elsewhere in a document does not make it stale.
+// Render returns the text of a block, without its markers: one line per principle.
 func Render(c *corpus.Corpus, name string) (text string, ok bool) {
 	if !Known(name) {
 		return "", false
 	}
-	return render(c, Items(c), name), true
-}
-
-func render(c *corpus.Corpus, items []*Item, name string) string {
+	up := strings.Repeat("../", strings.Count(c.Config.Review, "/")+1)
+	var m markup
 	var b strings.Builder
-	b.WriteString("\n\n")
-	switch {
-	case len(items) == 0:
-		b.WriteString("The corpus has no violations or anti-patterns yet.\n")
-	case name == AgentChecklist:
-		markup{}.agentList(&b, items, "- ")
-	default:
-		up := strings.Repeat("../", strings.Count(c.Config.Review, "/")+1)
-		markup{link: func(path string) string { return up + destination(path) }}.peerList(&b, items, "- ")
+	b.WriteString("\n\nTo list all violations of a principle, run `atelier review export --principle ID`.\n")
+	for _, d := range c.Domains {
+		if len(d.Principles) > 0 {
+			fmt.Fprintf(&b, "\n## %s\n\n", m.text(titleOf(d)))
+		}
+		tables := violationTables(d)
+		for _, p := range d.Principles {
+			fmt.Fprintf(&b, "- %s %s", codeSpan(principleName(p)), m.text(p.Title))
+			if name == PeerChecklist {
+				b.WriteString(m.text(reason(p)))
+			}
+			if tables[p] != "" {
+				fmt.Fprintf(&b, " ([violations](%s))", up+tables[p])
+			}
+			b.WriteByte('\n')
+		}
 	}
-	b.WriteByte('\n')
-	return b.String()
+	return b.String() + "\n", true
 }
 
-// Blocks are the blocks of this package in all documents, in order.
-func Blocks(c *corpus.Corpus) []*matrix.Block {
-	var items []*Item // made once for all blocks, and only where there are some
-	return matrix.FindBlocks(c, func(c *corpus.Corpus, name string) (string, bool) {
-		if !Known(name) {
-			return "", false
+// violationTables returns a link to the first table that lists a violation of each principle.
+func violationTables(d *corpus.Domain) map[*corpus.Principle]string {
+	links := map[*corpus.Principle]string{}
+	for _, doc := range d.Documents {
+		for _, v := range doc.StatedViolations() {
+			primary, _ := v.Breaches()
+			for _, p := range primary {
+				if links[p] != "" {
+					continue
+				}
+				links[p] = destination(doc.Path)
+				if n := sort.Search(len(doc.Sections), func(n int) bool { return doc.Sections[n].Span.Start > v.Span.Start }); n > 0 {
+					links[p] += "#" + doc.Sections[n-1].Anchor
+				}
+			}
 		}
-		if items == nil {
-			items = Items(c)
-		}
-		return render(c, items, name), true
-	})
+	}
+	return links
 }
+
+// Blocks returns the checklist blocks of all documents, in order.
+func Blocks(c *corpus.Corpus) []*matrix.Block { return matrix.FindBlocks(c, Render) }
 
 // Known reports whether a block of that name is made by this package.
 func Known(name string) bool { return slices.Contains(Names, name) }

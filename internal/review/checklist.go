@@ -142,14 +142,14 @@ const agentLegend = "Each line starts with the name of an item. Its id is `domai
 	"For one domain, run `atelier review export --audience agent --domain NAME`.\n"
 
 // agentList writes items for a language model, with one short line per item.
-func (m markup) agentList(b *strings.Builder, items []*Item, bullet string) {
+func (m markup) agentList(b *strings.Builder, items []*Item) {
 	b.WriteString(agentLegend)
 	for _, list := range sections(items) {
 		b.WriteString("\n" + m.heading(list[0].Domain.Name, list))
 		for _, g := range byPrinciple(list) {
 			fmt.Fprintf(b, "\n**%s**\n\n", m.text(g.label(list[0].Domain)))
 			for _, i := range g.items {
-				fmt.Fprintf(b, "%s%s: %s", bullet, m.text(i.name()), m.parts(i.words))
+				fmt.Fprintf(b, "%s%s: %s", task, m.text(i.name()), m.parts(i.words))
 				if also := i.also(); also != "" {
 					fmt.Fprintf(b, " [%s]", also)
 				}
@@ -161,7 +161,7 @@ func (m markup) agentList(b *strings.Builder, items []*Item, bullet string) {
 
 // peerList writes items for people: by domain and document, below each principle
 // why it holds.
-func (m markup) peerList(b *strings.Builder, items []*Item, bullet string) {
+func (m markup) peerList(b *strings.Builder, items []*Item) {
 	for n, list := range sections(items) {
 		if n > 0 {
 			b.WriteByte('\n')
@@ -177,14 +177,14 @@ func (m markup) peerList(b *strings.Builder, items []*Item, bullet string) {
 				}
 				b.WriteString("\n\n")
 				for _, i := range g.items {
-					m.peerItem(b, i, bullet)
+					m.peerItem(b, i)
 				}
 			}
 		}
 	}
 }
 
-func (m markup) peerItem(b *strings.Builder, i *Item, bullet string) {
+func (m markup) peerItem(b *strings.Builder, i *Item) {
 	var more []string
 	if also := i.also(); also != "" {
 		more = append(more, also)
@@ -199,7 +199,7 @@ func (m markup) peerItem(b *strings.Builder, i *Item, bullet string) {
 			more = append(more, fmt.Sprintf("see also [%s](%s)", m.text(base(s.Path)), m.link(s.Path)))
 		}
 	}
-	b.WriteString(bullet + m.parts(i.words))
+	b.WriteString(task + m.parts(i.words))
 	if len(more) > 0 {
 		b.WriteString(" (" + strings.Join(more, "; ") + ")")
 	}

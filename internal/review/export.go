@@ -136,9 +136,9 @@ func (l *List) layout(b *strings.Builder, m markup) {
 	switch {
 	case len(l.Items) == 0:
 	case l.Audience == Agent:
-		m.agentList(b, l.Items, task)
+		m.agentList(b, l.Items)
 	case l.Audience == Peer:
-		m.peerList(b, l.Items, task)
+		m.peerList(b, l.Items)
 	default:
 		m.plainList(b, l.Items)
 	}

@@ -93,10 +93,10 @@ func TestAntiPatternsAreItems(t *testing.T) {
 		t.Errorf("got %s, %q", items[1].Document.Path, items[1].Question())
 	}
 	for name, lines := range map[string][]string{
-		AgentChecklist: {"- hang: Wait that never ends [then P3]\n", "- leak: A part is held for ever; memory grows\n"},
-		PeerChecklist:  {"- Wait that never ends (then P3; `a-hang`; see also [topic](../domains/a/topic.md))\n", "- A part is held for ever; memory grows (`a-leak`)\n"},
+		Agent: {"- [ ] hang: Wait that never ends [then P3]\n", "- [ ] leak: A part is held for ever; memory grows\n"},
+		Peer:  {"- [ ] Wait that never ends (then P3; `a-hang`; see also [topic](../domains/a/topic.md))\n", "- [ ] A part is held for ever; memory grows (`a-leak`)\n"},
 	} {
-		block, _ := Render(c, name)
+		block := (&List{Items: items, Audience: name, Folder: "../"}).forGitHub()
 		for _, line := range lines {
 			if !strings.Contains(block, line) {
 				t.Errorf("%s has no line %q:\n%s", name, line, block)

@@ -158,11 +158,15 @@ func TestSeedChecklist(t *testing.T) {
 			}
 		}
 	}
+	principles := 0
+	for _, d := range c.Domains {
+		principles += len(d.Principles)
+	}
 	for _, name := range Names {
 		text, _ := Render(c, name)
 		lines := list(rendered(t, text))
-		if len(lines) != len(checklist.Items) {
-			t.Errorf("the block %s has %d lines for %d items", name, len(lines), len(checklist.Items))
+		if len(lines) != principles {
+			t.Errorf("the block %s has %d lines for %d principles", name, len(lines), principles)
 		}
 	}
 }

@@ -57,8 +57,8 @@ func TestAcceptedItemsKeepTheirIDs(t *testing.T) {
 	if len(gone) != 1 || gone[0].Item != "a/P2/part" {
 		t.Errorf("gone are %v", gone)
 	}
-	block, _ := Render(c, AgentChecklist)
-	for _, line := range []string{"\n- wait-never-ends-for-caller: Wait that hardly ever ends", "\n- a/P1/retry-of-call-without-any-bound: Retry of a call"} {
+	block := (&List{Items: Items(c), Audience: Agent}).forGitHub()
+	for _, line := range []string{"\n- [ ] wait-never-ends-for-caller: Wait that hardly ever ends", "\n- [ ] a/P1/retry-of-call-without-any-bound: Retry of a call"} {
 		if !strings.Contains(block, line) {
 			t.Errorf("the block lacks %q:\n%s", line, block)
 		}
