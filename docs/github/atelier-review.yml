@@ -14,7 +14,6 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           ref: ${{ github.event.pull_request.base.sha }}
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
@@ -22,11 +21,11 @@ jobs:
           cache: false
       - run: git clone --quiet --depth 1 https://HOST/OWNER/atelier .atelier && go -C .atelier install ./cmd/atelier
       - run: |
-          git fetch --quiet origin "refs/pull/$NUMBER/head"
-          git diff --no-ext-diff --no-textconv "HEAD...FETCH_HEAD" > change.diff
+          gh api -H 'Accept: application/vnd.github.diff' "repos/$GITHUB_REPOSITORY/compare/$RANGE" > change.diff
           atelier review export --diff change.diff --format json > items.json
         env:
-          NUMBER: ${{ github.event.pull_request.number }}
+          GH_TOKEN: ${{ github.token }}
+          RANGE: ${{ github.event.pull_request.base.sha }}...${{ github.event.pull_request.head.sha }}
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: atelier-items
