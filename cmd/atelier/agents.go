@@ -24,8 +24,8 @@ var agentFiles embed.FS
 
 // The lines around the text that atelier writes in a file for coding agents.
 const (
-	agentsBegin = "<!-- atelier:begin agents -->\n"
-	agentsEnd   = "<!-- atelier:end -->\n"
+	agentsBegin = "<!-- atelier:begin agents -->"
+	agentsEnd   = "<!-- atelier:end -->"
 )
 
 // An agentRule is a file with the rules for some files.
@@ -42,8 +42,8 @@ var agentRules = []agentRule{
 	{"workflows", "CI workflows", []string{".github/workflows/**"}, []string{".github/workflows/a.yml"}},
 }
 
-// agentTools are tools that read rules for some files: the folder without which a tool isn't
-// used here, the name of a file, and its front matter. %s is the name of the rule, then its globs.
+// agentTools are the tools that read rules per path. A tool is in use if its folder exists.
+// In file, %s is the name of the rule. In header, it is the globs, separated by join.
 var agentTools = []struct{ folder, file, header, join string }{
 	{".github", ".github/instructions/atelier-%s.instructions.md", `applyTo: "%s"`, ","},
 	{".cursor", ".cursor/rules/atelier-%s.mdc", "description:\nglobs: %s\nalwaysApply: false", ","},
@@ -112,8 +112,9 @@ func (a *app) syncAgents(ctx context.Context, checkOnly bool) error {
 		if checkOnly {
 			_, err = fmt.Fprint(a.env.stdout, report.UnifiedDiff(f.name, string(old), content))
 		} else if err = here.MkdirAll(path.Dir(f.name), 0o755); err == nil {
-			err = replaceFile(here, f.name, old, []byte(content))
-			a.note("wrote %s", f.name)
+			if err = replaceFile(here, f.name, old, []byte(content)); err == nil {
+				a.note("wrote %s", f.name)
+			}
 		}
 		if err != nil {
 			return err
@@ -125,12 +126,15 @@ func (a *app) syncAgents(ctx context.Context, checkOnly bool) error {
 	return nil
 }
 
-// agentFiles are the files for the tools that the current folder is set up for.
+// agentFiles returns the files for the tools that the current folder is set up for.
 func (a *app) agentFiles(o *opened, here *os.Root) ([]rewrite, error) {
 	type data struct{ Command, Header, Files, Principles string }
 	all := template.Must(template.ParseFS(agentFiles, "agents/*.md"))
 	command := "atelier"
 	if folder := strings.TrimSuffix(o.folderFor("AGENTS.md"), "/"); a.root != "" && folder != "" {
+		if strings.ContainsAny(folder, " '\"$`&;|()<>*?\\") {
+			folder = "'" + strings.ReplaceAll(folder, "'", `'\''`) + "'"
+		}
 		command += " -C " + folder
 	}
 	var out []rewrite
@@ -158,8 +162,7 @@ func (a *app) agentFiles(o *opened, here *os.Root) ([]rewrite, error) {
 	return out, nil
 }
 
-// withBlock is a file with the text between the markers of a new one, or the new one if the
-// file doesn't exist.
+// withBlock replaces the text between the markers of a file with that of a fresh file.
 func withBlock(name, old, fresh string) (string, error) {
 	if old == "" {
 		return fresh, nil
@@ -167,9 +170,12 @@ func withBlock(name, old, fresh string) (string, error) {
 	before, rest, begins := strings.Cut(old, agentsBegin)
 	_, after, ends := strings.Cut(rest, agentsEnd)
 	if !begins || !ends {
-		return "", fmt.Errorf("%s has no place for the rules: add the lines %s and %s", name, strings.TrimSpace(agentsBegin), strings.TrimSpace(agentsEnd))
+		return "", fmt.Errorf("%s has no place for the rules: add the lines %s and %s", name, agentsBegin, agentsEnd)
 	}
 	_, text, _ := strings.Cut(fresh, agentsBegin)
 	text, _, _ = strings.Cut(text, agentsEnd)
+	if strings.HasPrefix(rest, "\r\n") {
+		text = strings.ReplaceAll(text, "\n", "\r\n")
+	}
 	return before + agentsBegin + text + agentsEnd + after, nil
 }

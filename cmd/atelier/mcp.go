@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"atelier/internal/corpus"
+	"atelier/internal/parse"
 	"atelier/internal/review"
 )
 
@@ -31,7 +33,7 @@ tools, which only read, and only in the corpus:
 			if err != nil {
 				return err
 			}
-			a.root = root // whatever the current folder will be
+			a.root = root // so that every tool uses the same corpus
 			err = a.mcpServer().Run(cmd.Context(), &mcp.StdioTransport{})
 			if cmd.Context().Err() != nil {
 				return nil // the client ended the server
@@ -55,7 +57,7 @@ type (
 	}
 )
 
-// mcpServer is a server whose tools run the commands of the same purpose on a corpus.
+// mcpServer returns a server whose tools run atelier commands.
 func (a *app) mcpServer() *mcp.Server {
 	server := mcp.NewServer(&mcp.Implementation{Name: "atelier", Version: version()}, nil)
 	addTool(server, "principles_for", "Call this before you finish a change. For a diff, returns the few rules that it may breach, each with the line, "+
@@ -81,7 +83,7 @@ func (a *app) mcpServer() *mcp.Server {
 // mostPrinciples is the number of principles in an answer for paths.
 const mostPrinciples = 10
 
-// principlesFor lists the principles that matter for some files, a line each.
+// principlesFor lists the principles that matter for some files, one per line.
 func (a *app) principlesFor(ctx context.Context, paths []string) (string, error) {
 	o, err := a.openPrinciples(ctx)
 	if err != nil {
@@ -89,13 +91,13 @@ func (a *app) principlesFor(ctx context.Context, paths []string) (string, error)
 	}
 	defer o.close()
 	patterns, _ := review.Patterns(o.corpus, review.Items(o.corpus))
-	return principleLines(review.BreachedBy(patterns, paths)), nil
+	return cmp.Or(principleLines(review.BreachedBy(patterns, paths)), "No pattern applies. Pass a diff, or the paths of source files."), nil
 }
 
 func principleLines(principles []*corpus.Principle) string {
 	var b strings.Builder
 	for _, p := range principles[:min(len(principles), mostPrinciples)] {
-		fmt.Fprintf(&b, "- %s: %s\n", p.Name(), p.Title)
+		fmt.Fprintf(&b, "- %s: %s\n", p.Name(), parse.Escape(p.Title))
 	}
 	return b.String()
 }
