@@ -85,13 +85,14 @@ func (a *app) reportAnswers(ctx context.Context, name, format string) error {
 		byID[i.ID] = i
 		candidates = append(candidates, i.ID)
 	}
+	blank := source.NewFile("", bytes.Repeat([]byte("\n"), lastLine)) // the code isn't read: only line numbers matter
 	found := &report.Findings{Corpus: o.corpus}
 	for n, answer := range answers {
 		item := byID[answer.Item]
 		if item == nil {
 			return suggest(&review.UnknownError{What: "review item", Name: answer.Item, Candidates: candidates})
 		}
-		finding, err := answer.finding(item)
+		finding, err := answer.finding(item, blank)
 		if err != nil {
 			return fmt.Errorf("answer %d of %s: %w", n+1, name, err)
 		}
@@ -107,8 +108,8 @@ func (a *app) reportAnswers(ctx context.Context, name, format string) error {
 	return a.env.out.print(format, func(w io.Writer) error { return report.Write(w, format, found, report.Options{Infos: true}) })
 }
 
-// finding is what an answer reports, or nil.
-func (a *answer) finding(item *review.Item) (*diag.Diagnostic, error) {
+// finding returns the finding for an answer, or nil if there is nothing to report.
+func (a *answer) finding(item *review.Item, blank *source.File) (*diag.Diagnostic, error) {
 	severity, known := verdicts[a.Answer]
 	if !known {
 		return nil, fmt.Errorf("the answer must be breach, fine, does not apply, or cannot tell, not %q", a.Answer)
@@ -121,6 +122,7 @@ func (a *answer) finding(item *review.Item) (*diag.Diagnostic, error) {
 	if err != nil || line < 1 || line > lastLine || !filepath.IsLocal(path) {
 		return nil, fmt.Errorf("the place must be a path and a line, such as src/order.ts:12, not %q", a.Place)
 	}
-	file := source.NewFile(path, bytes.Repeat([]byte("\n"), line)) // only the number of the line counts
-	return &diag.Diagnostic{Rule: item.ID, Severity: severity, Message: item.Text, Hint: a.Reason, File: file, Span: file.LineSpan(line)}, nil
+	file := *blank
+	file.Path = path
+	return &diag.Diagnostic{Rule: item.ID, Severity: severity, Message: item.Text, Hint: a.Reason, File: &file, Span: file.LineSpan(line)}, nil
 }
