@@ -80,14 +80,14 @@ func (l *List) Write(w io.Writer, format string) error {
 func (l *List) Shorten() {
 	fits := func(items int) bool {
 		part := *l
-		part.Items, part.Omitted = l.Items[:items], len(l.Items)-items
+		part.Items, part.Omitted = l.Items[:items], l.Omitted+len(l.Items)-items
 		return gitHubLength(part.forGitHub()) <= GitHubLimit
 	}
 	if fits(len(l.Items)) {
 		return
 	}
 	most := max(0, sort.Search(len(l.Items), func(n int) bool { return !fits(n) })-1)
-	l.Items, l.Omitted = l.Items[:most], len(l.Items)-most
+	l.Items, l.Omitted = l.Items[:most], l.Omitted+len(l.Items)-most
 }
 
 func (l *List) forGitHub() string {

@@ -42,9 +42,10 @@ type jsonItem struct {
 }
 
 type jsonPrinciple struct {
-	ID    string `json:"id"`
-	Title string `json:"title"`
-	Link  string `json:"link"`
+	ID        string `json:"id"`
+	Title     string `json:"title"`
+	Statement string `json:"statement"`
+	Link      string `json:"link"`
 }
 
 func (l *List) json(w io.Writer) error {
@@ -83,7 +84,7 @@ func places(i *Item) []string {
 func jsonPrinciples(principles []*corpus.Principle) []jsonPrinciple {
 	out := []jsonPrinciple{}
 	for _, p := range principles {
-		out = append(out, jsonPrinciple{principleName(p), p.Title, principleLink(p, func(path string) string { return path })})
+		out = append(out, jsonPrinciple{principleName(p), p.Title, p.Domain.First.StatementText(p.Definition), principleLink(p, func(path string) string { return path })})
 	}
 	return out
 }
@@ -93,7 +94,7 @@ func (l *List) csv(w io.Writer) error {
 	out.UseCRLF = true // RFC 4180
 	rows := [][]string{{"id", "kind", "domain", "document", "principles", "secondary", "question", "text", "anti-pattern", "sources", "remark"}}
 	if l.ForChange {
-		rows[0] = append(rows[0], "place", "line", "look", "breach", "fine")
+		rows[0] = append(rows[0], "place", "line", "look", "breach", "fine", "score")
 	}
 	for _, i := range l.Items {
 		row := []string{
@@ -101,7 +102,7 @@ func (l *List) csv(w io.Writer) error {
 			i.Question(), i.Text, i.AntiPattern, strings.Join(places(i), " "), i.Remark,
 		}
 		if e := i.Evidence; e != nil {
-			row = append(row, fmt.Sprintf("%s:%d", e.Path, e.Line), e.Text, e.Look, e.Breach, e.Fine)
+			row = append(row, fmt.Sprintf("%s:%d", e.Path, e.Line), e.Text, e.Look, e.Breach, e.Fine, fmt.Sprintf("%.2f", e.Score))
 		}
 		rows = append(rows, row)
 	}
