@@ -16,8 +16,8 @@ skipped:
 program:
   - "**/*.{go,py,rs,ts,tsx,mts,cts,js,jsx,mjs,cjs,vue,svelte,java,kt,kts,scala,groovy,rb,rake,php,cs,fs,swift,c,h,cc,cpp,hpp,m,mm,ex,exs,erl,clj,dart,lua,pl,r,jl,sh,bash,zsh,ps1,sql,erb,html,htm}"
 tests:
-  - "**/{test,tests,spec,specs,__tests__,__mocks__,e2e,testdata,testing,fixtures,cypress,playwright}/**"
-  - "**/*{.,_,-}{test,tests,spec,e2e}.*"
+  - "**/{test,tests,tests_*,*_tests,*.Tests,spec,specs,__tests__,__mocks__,e2e,testdata,testing,fixtures,cypress,playwright}/**"
+  - "**/*{.,_,-}{test,tests,tests_*,*_tests,*.Tests,spec,e2e}.*"
   - "**/{test_*,tests,conftest}.py"
   - "**/tests.rs"
   - "**/*{Test,Tests,IT,Spec,TestCase}.{java,kt,scala,groovy,cs,php,swift}"

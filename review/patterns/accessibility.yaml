@@ -86,7 +86,7 @@ accessibility/P1/rolebutton-added-keys:
 
 accessibility/P1/link-without-href-runs-script:
   files: interface code
-  when: 'href="(#|javascript:[^"]*)"[^>]*(onClick|@click|onclick)|<a(\s[^>]*)?\s(onClick=|@click|\(click\)=|onclick=)[^>]*>'
+  when: 'href="(#|javascript:[^"]*)"[^>]*(onClick|@click|onclick)|<a(\s[^>]*)?\s(onClick=|@click|\(click\)=|onclick=)[^>]*>|<a\s[^>]*href="(#|javascript:[^"]*)"'
   except: 'href=("[^"#]|\{|[''"]/)|:href'
   match: '<a href="#" onClick={open}>'
   not: ['<a href="/users">', '<a-button @click="open">']

@@ -1,12 +1,18 @@
 api/P1/response-member-contract-does-not-list:
-  files: 'code **/{api,client,clients,dto,dtos,schemas,serializers,responses,controllers,routes}/**'
-  without: docs
-  when: '^\s+\w+\s+.*`json:"\w+|^\s+\w+ = serializers\.\w+\(|^\s+@JsonProperty\('
-  common: true
-  match: "\tTotal int `json:\"total\"`"
-  look: the API documentation or schema
-  breach: the member isn't in it, but clients will rely on it
-  fine: the documentation is generated from this code
+  - files: 'code **/{api,client,clients,dto,dtos,schemas,serializers,responses,controllers,routes}/**'
+    without: docs
+    when: '^\s+\w+\s+.*`json:"\w+|^\s+\w+ = serializers\.\w+\(|^\s+@JsonProperty\('
+    common: true
+    match: "\tTotal int `json:\"total\"`"
+    look: the API documentation or schema
+    breach: the member isn't in it, but clients will rely on it
+    fine: the documentation is generated from this code
+  - files: code
+    without: '**/*{openapi,swagger,.md}*'
+    when: '^\s+\w+\s.*`json:"\w+'
+    inside: '^type \w*(Response|Resp|DTO) struct'
+    common: true
+    match: "type OrderResponse struct {\n  Total int `json:\"total\"`"
 
 api/P2/post-creates-payment-and-accepts:
   files: code
@@ -56,6 +62,11 @@ api/P4/list-operation-without-maximum-page-size:
   - files: code
     when: '(?i)\b(param|query)\w*\(.*"(limit|per_?page|page_?size)"|\w+Param\(.*"limit"'
     match: 'n := queryInt(r, "limit")'
+  - files: 'code **/{api,routes,routers,controllers,handlers,trpc}/**'
+    when: '\.findMany\(|\.findAll\(|\.objects\.all\(\)|\)\.all\(\)$'
+    except: '(?i)take|limit|\bin:'
+    unless: '(?i)pagina|limit'
+    match: 'return prisma.order.findMany({ where })'
 
 api/P4/offset-paging:
   files: code
@@ -84,6 +95,11 @@ api/P5/silent-break:
     match: '  totalBalance?: number;'
     look: the clients that read this member
     fine: nobody outside this repository reads it
+  - files: code
+    when: '^\s+(\w+\s.*`json:"\w+|(pub )?\w+\??: )'
+    inside: '^(export |pub )?(type|struct|class|interface) \w*(Response|Resp|Dto|DTO|Out)\b'
+    removed: true
+    match: "class OrderResponse(BaseModel):\n  total: int"
 
 api/P5/enum-documented-as-closed-and-later:
   files: ['**/*.proto', '**/*.{graphql,graphqls}']

@@ -90,7 +90,7 @@ concurrency/P9/entries-dropped-without-counter:
 
 concurrency/P2/sleep-synchronisation:
   - files: tests
-    when: '\b(time\.Sleep|Thread\.sleep|time\.sleep|waitForTimeout|cy\.wait|tokio::time::sleep|thread::sleep|Task\.Delay)\(\s*[^)\s0''"`@]|asyncio\.sleep\([^0)]|^\s*sleep[ (][\d.]+|setTimeout\((resolve|r|res|done), *[1-9]|\bsetTimeout\([1-9]\d*\)|await (sleep|delay|wait)\(\d'
+    when: '\b(time\.Sleep|Thread\.sleep|time\.sleep|waitForTimeout|cy\.wait|tokio::time::sleep|thread::sleep|Task\.Delay)\(\s*[^)\s0''"`@]|asyncio\.sleep\([^0)]|^\s*sleep[ (][\d.]+|setTimeout\((resolve|r|res|done), *[1-9]|\bsetTimeout\([1-9]\d*\)|await (sleep|delay|wait)\(\d|wait_for_timeout\(|\busleep\(|^\s*sleep\('
     unless: 'fake_?[tT]ime|FakeTimers|synctest|time::pause'
     match: [time.sleep(2), await page.waitForTimeout(500), 'await new Promise((r) => setTimeout(r, 100));']
     not: [cy.wait("@users"), await asyncio.sleep(0)]

@@ -182,12 +182,20 @@ data/P6/column-dropped-while-report-still-reads:
   fine: a release without any reader is everywhere
 
 data/P6/applied-migration-file-edited-afterwards:
-  files: migration edited !tests
-  when: '(?i)alter|add|create|drop|update|RunPython|rename|table\.\w+\('
-  match: 'ALTER TABLE t ADD COLUMN a int;'
-  look: where this migration has already run
-  breach: these databases never get the change
-  fine: it has run nowhere
+  - files: migration edited !tests
+    when: '(?i)alter|add|create|drop|update|RunPython|rename|table\.\w+\('
+    match: 'ALTER TABLE t ADD COLUMN a int;'
+    look: where this migration has already run
+    breach: these databases never get the change
+    fine: it has run nowhere
+  - files: migration python
+    when: '^from [\w.]+ import'
+    except: 'from (django|alembic|sqlalchemy|typing|__future__|datetime|collections|decimal|uuid|pathlib|itertools|textwrap|dataclasses)'
+    near: 'RunPython|op\.get_bind'
+    match: "from shop.prices import RATES\nmigrations.RunPython(convert)"
+    look: the application code that this migration imports
+    breach: a later edit of that code changes what the migration does
+    fine: the migration has its own copy
 
 data/P1/check-then-insert:
   files: code

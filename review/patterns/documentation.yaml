@@ -37,13 +37,17 @@ documentation/P3/command-in-guide-pasted-from-terminal:
   fine: CI runs the commands of the page
 
 documentation/P6/sleep11-without-cause-or-condition:
-  files: code
-  when: '\b(time\.Sleep|Thread\.sleep|time\.sleep|thread::sleep|tokio::time::sleep|asyncio\.sleep)\((\w*\.)*\s*(\w+::)*(Duration::from_\w+\()?[\d.]*[1-9]|setTimeout\((resolve|r|res), *[1-9]|^\s*sleep[ (][\d.]+'
-  unless: '#\[(tokio::)?test|(?i)poll|interval|backoff|retry'
-  match: time.sleep(5)
-  look: the comment above the line
-  breach: nobody knows why it waits, and when the pause can go
-  fine: the cause and the condition are written there
+  - files: code
+    when: '\b(time\.Sleep|Thread\.sleep|time\.sleep|thread::sleep|tokio::time::sleep|asyncio\.sleep)\((\w*\.)*\s*(\w+::)*(Duration::from_\w+\()?[\d.]*[1-9]|setTimeout\((resolve|r|res), *[1-9]|^\s*sleep[ (][\d.]+'
+    unless: '#\[(tokio::)?test|(?i)poll|interval|backoff|retry'
+    match: time.sleep(5)
+    look: the comment above the line
+    breach: nobody knows why it waits, and when the pause can go
+    fine: the cause and the condition are written there
+  - files: javascript code
+    when: 'await (sleep|delay|wait)\(\d'
+    unless: '(?i)poll|backoff|retry'
+    match: await sleep(300)
 
 documentation/P10/narrated-code:
   files: code
@@ -56,6 +60,15 @@ documentation/P10/narrated-code:
   look: the statement below the comment
   breach: the comment only repeats it
   fine: the comment says why
+
+documentation/P3/code-block-with-no-asserted-output:
+  files: docs
+  when: '^\s*```(python|py|js|javascript|ts|typescript|go|ruby|rust)$'
+  contains: '(print|console\.log|Println|println!)\(|\bputs |# => '
+  match: "```python\nprint(total)\n```"
+  look: whether a test runs this example
+  breach: nothing compares its output with the page
+  fine: the documentation tests run it
 
 documentation/P4/limit-written-as-number-in-prose:
   files: docs
@@ -78,7 +91,7 @@ documentation/P4/field-description-made-of-words:
 
 documentation/P5/heading-notes-advanced-or-troubleshooting:
   files: docs
-  when: '(?i)^#+ (notes?|advanced|troubleshooting|misc|miscellaneous|other|tips)$'
+  when: '(?i)^#+ (notes?|advanced( usage)?|troubleshooting|misc|miscellaneous|other|tips)$'
   match: '## Notes'
   look: the words that people would search for
   breach: the heading has none of them

@@ -55,6 +55,18 @@ errors/P2/catch-all-at-bottom-of-call-chain:
     fine: this is the top of the program, or the exception is raised again
     same: [errors/P2/catch-all-around-call-also-hides-misspelt]
 
+errors/P4/bare-cause-passed-through-three-layers:
+  files: code go
+  when: '^\s*if .*err != nil \{$'
+  then: '\Areturn ([\w.{}"]+, )*err\n'
+  least: 4
+  common: true
+  match: "if err != nil {\n  return nil, err"
+  not: "if err != nil {\n  return fmt.Errorf(\"read %s: %w\", name, err)"
+  look: the message that a user or an operator reads
+  breach: it doesn't say which step failed
+  fine: each of these calls already names it
+
 errors/P4/request-body-or-token-copied:
   files: code
   when: '(Errorf|\bError|Exception|raise \w+)\(.*(JSON\.stringify\((req|body|payload|data|response)|string\(body\)|response\.text\b|resp\.text\b|request\.body)'
@@ -116,7 +128,7 @@ errors/P4/chain-in-each-phrase-begins:
 
 errors/P5/users-typing-error-logged-at-level:
   files: 'code !**/scripts/**'
-  when: '(?i)\b(log|logger|slog|tracing|logging)\w*(\.|::)error!?\(.*(denied|without (access|permission)|not allowed|invalid|not found|validation|bad request|unauthori[sz]ed|wrong password|required|missing (param|field|header))'
+  when: '(?i)\b(log|logger|slog|tracing|logging)\w*(\.|::)error!?\(.*(denied|without (access|permission)|not allowed|invalid|not found|validation|bad request|unauthori[sz]ed|wrong password|required|missing (param|field|header))|(?i:\b(s?log|logger)\.error\(.*(unable|failed) to (parse|decode) (the )?(request|form|body))'
   match: logger.error("Invalid email address")
   look: who can cause this message
   breach: any user can, so nobody reads the errors any more
@@ -140,25 +152,35 @@ errors/P8/substitute-answer-only-log-knows:
     match: "if err != nil {\n  return \"\""
 
 errors/P4/batch-reduced-to-its-first-failure:
-  files: code !migration
-  when: '^\s*(await [\w.]+\.|if err := [\w.]+\.|(\w+ = )?self\.[\w.]*)(?i:send|process|sync|import|delete|update|notify|upload|refresh)\w*\('
-  except: 'continue|[lL]og|append|catch'
-  inside: '^\s*(async )?(for|foreach) .*( in | of | range | : | as )|\.(each\w*|find_each|map) (do|\{) ?\||\.forEach\(|\.map\(async'
-  outside: '^\s*try\b|[tT]ransaction'
-  match: "for (const u of users) {\n  await mailer.send(u)"
-  not: "for (const u of users) {\n  try {\n    await mailer.send(u)"
-  look: what happens to the other elements if one fails
-  breach: they are skipped, and the caller doesn't learn which ones are done
-  fine: all elements succeed or fail together
+  - files: code !migration
+    when: '^\s*(await [\w.]+\.|if err := [\w.]+\.|(\w+ = )?self\.[\w.]*)(?i:send|process|sync|import|delete|update|notify|upload|refresh)\w*\('
+    except: 'continue|[lL]og|append|catch'
+    inside: &loop '^\s*(async )?(for|foreach) .*( in | of | range | : | as )|\.(each\w*|find_each|map) (do|\{) ?\||\.forEach\(|\.map\(async'
+    outside: '^\s*try\b|[tT]ransaction'
+    match: "for (const u of users) {\n  await mailer.send(u)"
+    not: "for (const u of users) {\n  try {\n    await mailer.send(u)"
+    look: what happens to the other elements if one fails
+    breach: they are skipped, and the caller doesn't learn which ones are done
+    fine: all elements succeed or fail together
+  - files: code go
+    when: '^\s*(if )?(\w+, )?err :?= [\w.]*\b(Send|Process|Sync|Import|Delete|Notify|Upload|Refresh)\w*\('
+    except: '\btx\b'
+    inside: *loop
+    then: '\A(if err != nil \{\n)?return '
+    match: "for _, u := range users {\n  err := mailer.Send(u)\n  if err != nil {\n    return err"
 
 errors/P7/limit-on-attempts-with-no-limit:
-  files: code
-  when: '(?i)\b(max_?(retries|attempts|tries)|retry_?count)\b["'']?\s*[:=]+\s*\d+|@Retryable|for \w+ in range\(\w*(retries|attempts)'
-  unless: '(?i)timeout|deadline'
-  match: 'maxRetries: 3'
-  look: how long all attempts take together
-  breach: the caller has left before the last attempt
-  fine: a limit on the total time ends the attempts
+  - files: code
+    when: '(?i)\b(max_?(retries|attempts|tries)|retry_?count)\b["'']?\s*[:=]+\s*\d+|@Retryable|for \w+ in range\(\w*(retries|attempts)'
+    unless: '(?i)timeout|deadline'
+    match: 'maxRetries: 3'
+    look: how long all attempts take together
+    breach: the caller has left before the last attempt
+    fine: a limit on the total time ends the attempts
+  - files: code
+    when: '(?i)\b(for|while|if) .*\b(attempts?|retries|retry_?count|tries) (<=?|>=?) |retry_on .*attempts:|stop_after_attempt'
+    unless: '(?i)timeout|deadline|ctx\.Done'
+    match: 'for attempt := 0; attempt < 5; attempt++ {'
 
 errors/P7/growing-pause-without-random-part:
   files: code

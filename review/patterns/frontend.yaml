@@ -27,7 +27,7 @@ frontend/P3/index-of-array-used-as-key:
 
 frontend/P3/class-added-by-script-to-node:
   files: 'interface code **/*.{tsx,jsx,vue,svelte}'
-  when: '(document\.(getElementById|querySelector)\(.*\)|\w+Ref\.current|\$refs\.\w+|\$el)[?!]?\.(classList|innerHTML|style|setAttribute|appendChild)\b'
+  when: '(document\.(getElementById|querySelector)\(.*\)|\w+Ref\.current|\$refs\.\w+|\$el)[?!]?\.(classList|innerHTML|style|setAttribute|appendChild)\b|^\s*(el|element|node|target|e\.(currentT|t)arget)\.(classList\.(add|remove|toggle)|style\.\w+ =)'
   match: document.getElementById("menu").classList.add("open")
   look: what the next render does to this element
   breach: the change disappears, or stays too long
@@ -216,6 +216,16 @@ frontend/P6/failure-shown-without-saying-kind:
     except: '\b(e|err|error)[.)?,]'
     inside: '\bcatch\b|onError'
     match: "} catch {\n  toast.error(t(\"failed\"))"
+
+frontend/P7/background-tabs-poll-and-repeat:
+  files: interface code
+  when: 'setInterval\('
+  contains: '(?i)fetch|refresh|poll|\bload|reload'
+  unless: 'visibility|document\.hidden'
+  match: setInterval(refresh, 5000)
+  look: the requests of a hidden tab
+  breach: it keeps polling
+  fine: polling stops while the tab is hidden
 
 frontend/P9/right-checked-by-hiding-button:
   files: interface code

@@ -48,8 +48,9 @@ go/P4/goroutine-started-in-constructor-has:
 go/P5/contextbackground-in-middle-of-request-path:
   files: go code
   when: 'context\.(Background|TODO)\(\)'
+  inside: '^func .*(Request|Context|\) [A-Z])'
   unless: 'func main\(|testing\.'
-  match: 'ctx := context.Background()'
+  match: "func (s *Store) Load() {\n  ctx := context.Background()"
   look: whether a caller has a context
   breach: the deadline and the cancellation of the request end here
   fine: the work must outlive the request, and it has its own limit

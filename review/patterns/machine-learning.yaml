@@ -44,12 +44,16 @@ machine-learning/P5/threshold-of-05-nobody-chose:
   same: [machine-learning/P6/two-thresholds-copied-from-example]
 
 machine-learning/P9/untested-prompt:
-  files: code
-  when: '(?i)^\s*(export )?(const |let |var )?\w*(system_?prompt|prompt_?template|_PROMPT)\w*\s*(:\s*\w+\s*)?[:=]\s*(f?"""|`|f?[''"(])|role[''"]?: [''"]system[''"]'
-  match: 'SYSTEM_PROMPT = """You are'
-  look: the results of the test set before and after
-  breach: nobody sees the answers that got worse
-  fine: the pull request shows both results
+  - files: code
+    when: '(?i)^\s*(export )?(const |let |var )?\w*(system_?prompt|prompt_?template|_PROMPT)\w*\s*(:\s*\w+\s*)?[:=]\s*(f?"""|`|f?[''"(])|role[''"]?: [''"]system[''"]'
+    match: 'SYSTEM_PROMPT = """You are'
+    look: the results of the test set before and after
+    breach: nobody sees the answers that got worse
+    fine: the pull request shows both results
+  - files: code
+    without: tests
+    when: '(?i)\bprompt\w* = (f?"""|`)|[''"`]You are an? '
+    match: 'prompt = """'
 
 machine-learning/P2/model-named-without-version:
   files: code

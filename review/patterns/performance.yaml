@@ -52,17 +52,24 @@ performance/P3/n-plus-one:
     match: "<% posts.each do |p| %>\n  <%= p.comments.count %>"
 
 performance/P2/unmeasured-optimisation:
-  files: code
-  without: '**/*{bench,Bench}*'
-  when: '(?i)(//|#|\*) .*\b(for performance|performance reasons|optimi[sz](e|ation|ed)|for speed|faster|hot path|fast path|avoids? .*(alloc|overhead|expensive)|speeds? up)'
-  except: '(?i)only an opt'
-  comments: true
-  common: true
-  match: '// cached for performance'
-  look: a profile before the change, and a figure after it
-  breach: nobody knows whether it is faster
-  fine: the pull request has both
-  same: [performance/P10/bit-trick-with-comment-faster, performance/P2/optimisation-merged-without-figure-after-it]
+  - files: code
+    without: '**/*{bench,Bench}*'
+    when: '(?i)(//|#|\*) .*\b(for performance|performance reasons|optimi[sz](e|ation|ed)|for speed|faster|hot path|fast path|avoids? .*(alloc|overhead|expensive)|speeds? up)'
+    except: '(?i)only an opt'
+    comments: true
+    common: true
+    match: '// cached for performance'
+    look: a profile before the change, and a figure after it
+    breach: nobody knows whether it is faster
+    fine: the pull request has both
+    same: [performance/P10/bit-trick-with-comment-faster, performance/P2/optimisation-merged-without-figure-after-it]
+  - files: interface code edited
+    when: '\b(React\.)?memo\('
+    match: export default memo(Chart)
+  - files: code
+    without: '**/*{bench,Bench}*'
+    when: 'sync\.Pool\{|#\[inline\(always\)\]|unsafe\.(String|Slice)\(|get_unchecked\('
+    match: 'var pool = sync.Pool{}'
 
 performance/P6/cache-stampede:
   files: code

@@ -21,14 +21,19 @@ rust/P2/wildcard-arm-on-enum-of-same:
   fine: the type is a number, a text, or belongs to another crate
 
 rust/P3/unwrap-at-boundary:
-  files: rust code
-  when: '\b(read\w*|prompt\w*|open|recv|send|from_str|from_utf8|var|connect|execute|query\w*|decode\w*|to_str|file_name|headers?|json|text)(::<[^>]*>)?\(.*\)(\.await)?\.(unwrap\(\)|expect\()'
-  outside: *rusttest
-  unless: '#\[(tokio::)?test|assert|mod tests'
-  match: 'let key = std::env::var("KEY").unwrap();'
-  look: where the value comes from
-  breach: a request, a file, or a reply can make the program panic
-  fine: the line above proves that the value is there
+  - files: rust code
+    when: '\b(read\w*|prompt\w*|open|recv|send|from_str|from_utf8|var|connect|execute|query\w*|decode\w*|to_str|file_name|headers?|json|text)(::<[^>]*>)?\(.*\)(\.await)?\.(unwrap\(\)|expect\()'
+    outside: *rusttest
+    unless: '#\[(tokio::)?test|assert|mod tests'
+    match: 'let key = std::env::var("KEY").unwrap();'
+    look: where the value comes from
+    breach: a request, a file, or a reply can make the program panic
+    fine: the line above proves that the value is there
+  - files: rust code
+    when: '^\s*\.(unwrap\(\)|expect\()'
+    near: 'fs::|File::|\.await$|from_str|\.parse'
+    unless: 'assert|test|Regex'
+    match: "let text = fs::read(path)\n  .unwrap();"
 
 rust/P3/let-before-call-returns-result:
   files: code rust

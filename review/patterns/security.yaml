@@ -201,13 +201,17 @@ security/P5/path-compared-by-prefix-after-cleaning:
     fine: the file is opened below a root handle
 
 security/P5/archive-extracted-without-bound-on-written:
-  files: code
-  when: '\.extractall\(|ZipInputStream\(|GZIPInputStream\(|gzip\.NewReader\(|tar\.NewReader\(|zip\.(NewReader|OpenReader)\(|GzDecoder::new\(|zlib\.(inflate|gunzip)|gunzipSync\(|AdmZip|JSZip\.loadAsync|shutil\.unpack_archive|gzip\.decompress\(|(Zip)?Archive::new\('
-  match: [tar.extractall(path), 'gz, err := gzip.NewReader(r.Body)']
-  not: gzip.NewWriter(w)
-  look: every reader of this stream, up to the place where it ends in memory or on disk
-  breach: no maximum is compared while reading, or the maximum is off by default
-  fine: the number of decompressed bytes and entries is limited
+  - files: code
+    when: '\.extractall\(|ZipInputStream\(|GZIPInputStream\(|gzip\.NewReader\(|tar\.NewReader\(|zip\.(NewReader|OpenReader)\(|GzDecoder::new\(|zlib\.(inflate|gunzip)|gunzipSync\(|AdmZip|JSZip\.loadAsync|shutil\.unpack_archive|gzip\.decompress\(|(Zip)?Archive::new\('
+    match: [tar.extractall(path), 'gz, err := gzip.NewReader(r.Body)']
+    not: gzip.NewWriter(w)
+    look: every reader of this stream, up to the place where it ends in memory or on disk
+    breach: no maximum is compared while reading, or the maximum is off by default
+    fine: the number of decompressed bytes and entries is limited
+  - files: code
+    when: '\b(archive|tar|zip)\w*\.(entries|infolist|getmembers|getNextEntry|unpack)\(|\bZipFile\(|tarfile\.open\(|Zip::File\.open'
+    except: '[''"][wa][''":]'
+    match: 'for member in tar.getmembers():'
 
 security/P8/url-checked-by-host-name-connected:
   files: code

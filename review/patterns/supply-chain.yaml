@@ -56,6 +56,15 @@ supply-chain/P3/build-time-or-host-name-compiled:
   fine: the time is that of the commit
   same: [go/P8/build-time-injected-through-ldflags]
 
+supply-chain/P4/attestation-produced-by-script-of-build:
+  files: workflow
+  when: 'attest-build-provenance|actions/attest@'
+  near: 'docker/build-push|goreleaser|run: .*\bbuild\b'
+  match: "- run: make build\n- uses: actions/attest-build-provenance@v2"
+  look: which job creates the attestation
+  breach: the job that builds can also sign whatever it likes
+  fine: a separate, reusable workflow signs
+
 supply-chain/P5/registry-credential-visible-to-pull-requests:
   files: workflow
   when: 'secrets\.\w*(DOCKER|REGISTRY|NPM|PYPI|PASSWORD)'
@@ -84,7 +93,7 @@ supply-chain/P8/scanner-exception-with-neither-reason-nor:
 
 supply-chain/P10/release-build-fails-when-public-registry:
   files: image
-  when: '^\s*(RUN )?[^#]*\b(apt-get install|apk add|yum install|dnf install|npm ci|pnpm install|go mod download|bundle install)\b'
+  when: '^\s*(RUN )?[^#]*\b(apt-get install|apk add|yum install|dnf install|npm ci|pnpm install|go mod download|bundle install)\b|\bRUN .*(curl|wget) .*https://'
   common: true
   match: RUN apt-get install -y curl
   look: what happens to an urgent release if this registry is down
@@ -118,7 +127,7 @@ supply-chain/P9/registry-fallback:
 
 supply-chain/P1/ci-runs-command-rewrites-lockfile:
   files: [workflow, image]
-  when: '\bnpm (install|i)(\s*$|\s+--(?:prefer|no-audit|legacy)| &&)|cargo install [^-]*$|bundle update'
+  when: '\bnpm (install|i)(\s*$|\s+--(?:prefer|no-audit|legacy)| &&)|cargo install [^-]*$|bundle update|--no-frozen-lockfile|composer update|\bnpm install -g [\w-]+$'
   match: 'run: npm install'
   not: ['run: npm ci', 'run: npm install -g pnpm']
   look: the versions that this run installs

@@ -10,7 +10,7 @@ testing/P1/test-named-after-method-or-ticket:
 
 testing/P1/one-test-with-ten-unrelated-assertions:
   files: [tests, rust]
-  when: &test '^\s*((async )?def test|func Test|(async )?fn \w+\(\)|(public )?(void|function|fun|async Task) (test|should)|(it|It|test|\w+Test|scenario)[( ][''"`]|t\.Run\()'
+  when: &test '^\s*((async )?def test|func Test|(async )?fn \w+\(\)|(public )?(void|fun|async Task) \w+\(\)|public function test|(it|It|test|\w+Test|scenario)[( ][''"`]|t\.Run\()'
   contains: '^\s*(await )?([eE]xpect[.( ]|(self\.|\$this->)?assert[^.]|([aA]ssert|require)\.([^N]|Not)|t\.(Error|Fatal)f?\(["`])'
   times: 8
   except: '^\s+t\.Run\(\w|^\tt\.Run\('
@@ -70,13 +70,16 @@ testing/P5/sql-tested-against-in-memory-substitute:
   fine: production uses the same one
 
 testing/P6/stub-whose-answers-nobody-compares:
-  files: tests
-  when: '\bnock\(|stub_request\(|responses\.(add|get|post)\(|requests_mock|httpx_mock|respx\.|[wW]ire[mM]ock|httpretty|httpmock\.|fetchMock|global(This)?\.fetch = |httptest\.NewServer\('
-  match: ['nock("https://api.example.com").get("/users").reply(200, {})', 'stub_request(:get, "https://api.example.com")']
-  not: 'server = start_real_server()'
-  look: a contract test or a dated recording of the real service
-  breach: nobody notices if the real service answers differently
-  fine: another test compares the answer with the real service or its schema
+  - files: tests
+    when: '\bnock\(|stub_request\(|responses\.(add|get|post)\(|requests_mock|httpx_mock|respx\.|[wW]ire[mM]ock|httpretty|httpmock\.|fetchMock|global(This)?\.fetch = |httptest\.NewServer\('
+    match: ['nock("https://api.example.com").get("/users").reply(200, {})', 'stub_request(:get, "https://api.example.com")']
+    not: 'server = start_real_server()'
+    look: a contract test or a dated recording of the real service
+    breach: nobody notices if the real service answers differently
+    fine: another test compares the answer with the real service or its schema
+  - files: tests
+    when: 'patch\([''"][\w.]*(requests|httpx|urlopen|curl)\b|(stubGlobal|spyOn)\(.*[''"]fetch[''"]|mock\([''"]axios|Http::fake\(|mockito::|MockServer::'
+    match: '@patch("app.requests.get")'
 
 testing/P7/parser-tested-on-twelve-hand-picked-inputs:
   files: [tests, rust]
@@ -91,7 +94,7 @@ testing/P7/parser-tested-on-twelve-hand-picked-inputs:
 
 testing/P8/assertion-on-boolean-expression:
   files: [tests, rust]
-  when: '(assertTrue|assertFalse|assert_true|[aA]ssert\.(True|False)|require\.(True|False))\((t, *)?[^"]*( == | != | < | > | >= | <= | in |\.equals\(|\.contains\(|\.Contains\()|expect\([^()]*( ===? | !==? | [<>]=? |\.includes\([^()]*\)).*\)\.(toBe\((true|false)\)|toBeTruthy|toBeFalsy|to\.be\.(true|false))|assert!\([^"]*( == | [<>]=? )[^"]*\);|assert!\(!?[\w.()]+\.(contains|starts_with)\([^,]*\)\);|assert(\.ok)?\([^,]*( === |\.includes\()[^,]*\);|expect\(.*\.(some|every|startsWith)\(.*\)\.toBe\((true|false)|^\s*assert [^,]*\.include\?[^,]*$'
+  when: '(assertTrue|assertFalse|assert_true|[aA]ssert\.(True|False)|require\.(True|False))\((t, *)?[^"]*( == | != | < | > | >= | <= | in |\.equals\(|\.contains\(|\.Contains\()|expect\([^()]*( ===? | !==? | [<>]=? |\.includes\([^()]*\)).*\)\.(toBe\((true|false)\)|toBeTruthy|toBeFalsy|to\.be\.(true|false))|assert!\([^"]*( == | [<>]=? )[^"]*\);|assert!\(!?[\w.()]+\.(contains|starts_with)\([^,]*\)\);|assert(\.ok)?\([^,]*( === |\.includes\()[^,]*\);|expect\(.*\.(some|every|startsWith)\(.*\)\.toBe\((true|false)|^\s*assert [^,]*\.include\?[^,]*$|Expect\(.*( == |Contains\(|HasPrefix\().*\)\.To\(Be(True|False)\(\)\)|^\s*assert (any|all)\(.*\)$'
   match: ['self.assertTrue(a == b)', 'expect(a === b).toBe(true)', 'assert.True(t, len(x) > 3)']
   not: [self.assertTrue(ok), expect(a).toBe(b)]
   look: the message of a failure
@@ -117,7 +120,7 @@ testing/P9/order-of-internal-calls-asserted:
     breach: a refactoring with the same result turns the test red
     fine: the order is part of the promise
   - files: tests
-    when: 'toHaveBeenCalledTimes\(|\.assert_called(_once)?\(|\bverify\(\w+(, *\w+\(\d+\))?\)\.|\.call_count\b|\.expects\(:'
+    when: 'toHaveBeenCalledTimes\(|\.assert_called(_once)?\(|\bverify\(\w+(, *\w+\(\d+\))?\)\.|\.call_count\b|\.expects\(:|expect\(.*\)\.to (have_)?received?\(|shouldReceive\(|\.EXPECT\(\)|AssertCalled\('
     common: true
     match: expect(load).toHaveBeenCalledTimes(2)
     look: whether users can notice a difference without this call
@@ -137,7 +140,7 @@ testing/P2/assertion-free:
 
 testing/P1/branches-or-loops-with-conditions-inside:
   - files: [tests !go, rust]
-    when: '^\s+(if|for|while|unless|else)\b|\.forEach\(|\.each(_\w+)? do'
+    when: '^\s+(if|for|while|unless|else)\b|\.forEach\(|\.each(_\w+)? do|^\s+foreach '
     contains: '^\s*(await )?([eE]xpect[.( ]|(self\.|\$this->)?[aA]ssert|require\.|t\.(Error|Fatal))'
     inside: *test
     match:
@@ -152,6 +155,11 @@ testing/P1/branches-or-loops-with-conditions-inside:
     then: '\A(if|for|assert|require|Expect|.* := )'
     match: "  if tt.wantErr {\n    require.Error(t, err)"
     not: "  if len(got) > 2 {\n    t.Fatal(got)"
+  - files: tests go
+    when: '^\s+for .* range '
+    inside: *test
+    then: '\Aif .*\{\n(\w+( = |\+\+)|continue|assert|require|Expect)'
+    match: "func TestA(t *testing.T) {\n  for _, r := range rows {\n    if r.ID == 1 {\n      found = true"
 
 testing/P2/boundary-tested-from-one-side:
   files: [tests, rust]

@@ -53,6 +53,16 @@ typescript/P3/ts-ignore-without-reason:
   breach: the comment also hides the next mistake in this line
   fine: it gives the reason
 
+typescript/P3/element-of-array-used:
+  files: typescript code
+  when: '\.find\(.*\)!|\w\[\w+\]!|\w\[0\]\.\w'
+  except: 'issues|errors|match|split|touches|&&| \? '
+  unless: '\.length'
+  match: 'const name = rows[0].name'
+  look: what happens if the array is empty
+  breach: the program fails on undefined
+  fine: the line above proves that there is an element
+
 typescript/P4/itemsforeachasync:
   files: javascript
   when: '\.forEach\(async\b'
@@ -255,3 +265,12 @@ typescript/P7/neighbour-imported-by-relative-path-across:
   look: the exports of the other package
   breach: the import bypasses them
   fine: the package exports this path
+
+typescript/P6/barrel-file-loads-forty-modules:
+  files: 'typescript code **/index.ts'
+  when: '^export \* from'
+  least: 3
+  match: 'export * from "./chart"'
+  look: what a caller loads to get one name
+  breach: it loads every module of the folder
+  fine: the bundler removes unused modules
