@@ -12,10 +12,11 @@ import (
 
 // The JSON form of a checklist; docs/schema/checklist.schema.json describes it.
 type jsonChecklist struct {
-	Schema   int           `json:"schema"`
-	Audience string        `json:"audience,omitempty"`
-	Personas []jsonPersona `json:"personas,omitempty"`
-	Items    []jsonItem    `json:"items"`
+	Schema     int               `json:"schema"`
+	Audience   string            `json:"audience,omitempty"`
+	Personas   []jsonPersona     `json:"personas,omitempty"`
+	Items      []jsonItem        `json:"items"`
+	Statements map[string]string `json:"statements,omitempty"`
 }
 
 type jsonPersona struct {
@@ -42,14 +43,13 @@ type jsonItem struct {
 }
 
 type jsonPrinciple struct {
-	ID        string `json:"id"`
-	Title     string `json:"title"`
-	Statement string `json:"statement"`
-	Link      string `json:"link"`
+	ID    string `json:"id"`
+	Title string `json:"title"`
+	Link  string `json:"link"`
 }
 
 func (l *List) json(w io.Writer) error {
-	out := jsonChecklist{Schema: 1, Audience: l.Audience, Items: []jsonItem{}}
+	out := jsonChecklist{Schema: 1, Audience: l.Audience, Items: []jsonItem{}, Statements: map[string]string{}}
 	for _, p := range l.Personas {
 		names := []string{}
 		for _, d := range p.Domains {
@@ -69,6 +69,11 @@ func (l *List) json(w io.Writer) error {
 			j.Violation = &i.Text
 		}
 		out.Items = append(out.Items, j)
+		for _, p := range i.Principles {
+			if _, known := out.Statements[principleName(p)]; !known {
+				out.Statements[principleName(p)] = p.Domain.First.StatementText(p.Definition)
+			}
+		}
 	}
 	return source.WriteJSON(w, out)
 }
@@ -84,7 +89,7 @@ func places(i *Item) []string {
 func jsonPrinciples(principles []*corpus.Principle) []jsonPrinciple {
 	out := []jsonPrinciple{}
 	for _, p := range principles {
-		out = append(out, jsonPrinciple{principleName(p), p.Title, p.Domain.First.StatementText(p.Definition), principleLink(p, func(path string) string { return path })})
+		out = append(out, jsonPrinciple{principleName(p), p.Title, principleLink(p, func(path string) string { return path })})
 	}
 	return out
 }
