@@ -58,7 +58,7 @@ var reviewBlocks = &blockMaker{
 	inputs: []string{"principle", "trace", "violation", "anti-pattern", "source", "generated/markers", "generated/unknown-block"},
 }
 
-// suggest adds the nearest name to an error about one that the corpus has not.
+// suggest adds the most similar name to an error about an unknown name.
 func suggest(err error) error {
 	var unknown *review.UnknownError
 	if errors.As(err, &unknown) {

@@ -130,7 +130,7 @@ func (a *app) exportReview(ctx context.Context, f exportFlags) error {
 	return a.writeExport(o, f.format, f.output, b.Bytes(), len(list.Items))
 }
 
-// checklist is the list to export, with links that lead somewhere from where it will be.
+// checklist returns the list to export, with links that work from its destination.
 func (a *app) checklist(o *opened, items []*review.Item, f exportFlags) *review.List {
 	list := &review.List{Items: items, Audience: f.audience, Repository: o.corpus.Config.Site.Repository, Folder: o.folderFor(f.output), ForChange: f.diff != "", Explain: f.explain}
 	if f.diff != "" && len(items) > f.limit {
@@ -180,8 +180,7 @@ func (o *opened) changedSince(ctx context.Context, rev string) (func(*review.Ite
 	return changes.Compare(old, o.corpus).Affected(), nil
 }
 
-// touched is what the paths in a file select. Those that select nothing are said
-// on stderr.
+// touched reads paths from a file and returns what they select. It warns about paths that select nothing.
 func (a *app) touched(ctx context.Context, o *opened, name string) (*review.Touched, error) {
 	content, err := a.readInput(name)
 	if err != nil {
@@ -208,8 +207,8 @@ func (a *app) readInput(name string) ([]byte, error) {
 	return source.ReadNamed(name)
 }
 
-// changedPaths reads what git diff --name-only prints: with -z each path ended
-// by a NUL, else one a line, in which git quotes unusual names as in C.
+// changedPaths reads the output of git diff --name-only. With -z, each path ends with a NUL.
+// Otherwise, there is one path per line, and git quotes unusual names as in C.
 func changedPaths(text string) []string {
 	var out []string
 	if strings.Contains(text, "\x00") {

@@ -47,8 +47,7 @@ Line breaks and spaces don't count.`,
 	return c
 }
 
-// reviewItems opens the corpus and gives its items and sign-offs. The caller closes
-// what is opened.
+// reviewItems opens the corpus and returns its items and sign-offs. The caller closes the corpus.
 func (a *app) reviewItems(ctx context.Context, duties bool) (*opened, []*review.Item, review.Signoffs, error) {
 	o, err := a.load(ctx, new(corpus.Loader))
 	if err == nil && !duties && len(o.corpus.Domains) == 0 {
@@ -96,7 +95,7 @@ func (a *app) tryToAcceptItems(ctx context.Context, names []string, by, date str
 	if o.corpus.Signoffs != nil {
 		old = o.corpus.Signoffs.Content()
 	} else if there, _, _ := o.corpus.Find(file); there {
-		return fmt.Errorf("cannot read %s; run atelier check, which says why", file)
+		return fmt.Errorf("cannot read %s; run atelier check to see why", file)
 	}
 	byName := map[string]*review.Item{}
 	var candidates []string

@@ -86,7 +86,7 @@ func renamedDomains(c *corpus.Corpus, lost []*Signoff) map[string]*corpus.Domain
 	return out
 }
 
-// domainOfID is the domain at the start of an id, "a/b" of "a/b/P6/words".
+// domainOfID returns the domain at the start of an id, "a/b" of "a/b/P6/words".
 func domainOfID(id string) string { return path.Dir(path.Dir(id)) }
 
 func isDuty(id string) bool { return strings.HasPrefix(path.Base(id), "duty-") }

@@ -11,7 +11,7 @@ import (
 	"atelier/internal/source"
 )
 
-// grouped parts items by a key. The groups are in the order of their first items.
+// grouped groups items by a key, in the order of their first items.
 func grouped[K comparable](items []*Item, key func(*Item) K) [][]*Item {
 	places := map[K]int{}
 	var out [][]*Item
@@ -33,13 +33,13 @@ type section struct {
 	duties bool
 }
 
-// sections parts items by domain. Duties have a section of their own, because a change
-// must keep them and must be free of everything else.
+// sections groups items by domain. Duties get their own section, because a change must follow
+// them, but must avoid all other items.
 func sections(items []*Item) [][]*Item {
 	return grouped(items, func(i *Item) section { return section{i.Domain, i.Kind == Duty} })
 }
 
-// heading is the start of a section: a title and what to look for.
+// heading returns the start of a section: a title and what to look for.
 func (m markup) heading(title string, items []*Item) string {
 	if items[0].Kind == Duty {
 		return fmt.Sprintf("## %s: Rules\n\nA good change follows each of these rules.\n", m.text(title))
@@ -80,7 +80,7 @@ func byPrinciple(items []*Item) []group {
 	return out
 }
 
-// label is how a group is headed within a domain.
+// label returns the heading of a group within a domain.
 func (g group) label(d *corpus.Domain) string {
 	switch {
 	case g.principle == nil:
@@ -91,7 +91,7 @@ func (g group) label(d *corpus.Domain) string {
 	return g.principle.ID() + " " + g.principle.Title
 }
 
-// why is the reason that the trace table gives for a principle, or "".
+// why returns the reason that the trace table gives for a principle, or "".
 func (g group) why() string {
 	if g.principle == nil || g.principle.Row == nil {
 		return ""
@@ -99,15 +99,13 @@ func (g group) why() string {
 	return source.OneLine(g.principle.Row.Why)
 }
 
-// titleOf is the name of a domain as its document titles it: "Messaging" of "Messaging —
-// First Principles".
+// titleOf returns the short title of a domain: "Messaging" for "Messaging — First Principles".
 func titleOf(d *corpus.Domain) string {
 	title, _, _ := strings.Cut(d.First.Title, " — ")
 	return cmp.Or(title, d.Name)
 }
 
-// also names the principles of an item beside the one it is grouped under:
-// "also P2; then P3".
+// also lists the other principles of an item: "also P2; then P3".
 func (i *Item) also() string {
 	name := func(p *corpus.Principle) string {
 		if p.Domain != i.Domain {
@@ -134,7 +132,7 @@ func (i *Item) also() string {
 	return strings.Join(parts, "; ")
 }
 
-// name is an item's id within its domain and principle.
+// name returns an item's id within its domain and principle.
 func (i *Item) name() string { return strings.TrimPrefix(i.ID, i.prefix()) }
 
 // agentLegend explains the ids in a list for a language model.
@@ -159,8 +157,7 @@ func (m markup) agentList(b *strings.Builder, items []*Item) {
 	}
 }
 
-// peerList writes items for people: by domain and document, below each principle
-// why it holds.
+// peerList writes items for people, by domain and document, with the reason for each principle.
 func (m markup) peerList(b *strings.Builder, items []*Item) {
 	for n, list := range sections(items) {
 		if n > 0 {

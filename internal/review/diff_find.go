@@ -42,7 +42,7 @@ func (d *Diff) Find(patterns []*Pattern) ([]*Item, error) {
 	return withoutRepeats(out), nil
 }
 
-// score is higher for rare patterns and for few places, because something that a change does
+// score returns higher for rare patterns and for few places, because something that a change does
 // everywhere is usually a habit of the project.
 func (p *Pattern) score(places int) float64 {
 	score := 1 / float64(places+1)

@@ -12,16 +12,16 @@ import (
 type markup struct {
 	// link makes the destination of a link to a path.
 	link func(path string) string
-	// places are where things are on a site; nil where links lead to files.
+	// places are where things are on a site; nil if links lead to files.
 	places *Places
-	// inert is true where @name and #12 must notify nobody.
+	// inert is true if @name and #12 must notify nobody.
 	inert bool
 }
 
-// text is a text as inline Markdown that shows it as it is.
+// text escapes a text for inline Markdown.
 func (m markup) text(text string) string { return m.parts([]part{{text: source.OneLine(text)}}) }
 
-// parts is a text as inline Markdown, with its code as code.
+// parts returns inline Markdown in which code stays code.
 func (m markup) parts(parts []part) string {
 	var b strings.Builder
 	for _, p := range parts {
@@ -37,12 +37,12 @@ func (m markup) parts(parts []part) string {
 	return strings.TrimSpace(b.String())
 }
 
-// destination is a path as the destination of a Markdown link.
+// destination returns a path as the destination of a Markdown link.
 func destination(path string) string {
 	return strings.NewReplacer("(", "%28", ")", "%29").Replace((&url.URL{Path: path}).EscapedPath())
 }
 
-// codeSpan is a text between as many backticks as it needs.
+// codeSpan returns a text between as many backticks as it needs.
 func codeSpan(code string) string {
 	fence := "`"
 	for strings.Contains(code, fence) {

@@ -16,7 +16,7 @@ type Evidence struct {
 	Line   int    `json:"line"`
 	Text   string `json:"text"`
 	Places int    `json:"places"`
-	// Look says where to look outside the diff, Breach and Fine what decides.
+	// Look says where to look outside the diff, and Breach and Fine describe the two outcomes.
 	Look   string `json:"look"`
 	Breach string `json:"breach"`
 	Fine   string `json:"fine"`
@@ -26,7 +26,7 @@ type Evidence struct {
 	Score float64 `json:"score"`
 }
 
-// changeList writes the items for a change: each with its evidence and what decides.
+// changeList writes the items for a change, with their evidence and advice.
 func (l *List) changeList(b *strings.Builder, m markup) {
 	for _, i := range l.Items {
 		e := i.Evidence
@@ -48,7 +48,7 @@ func (l *List) changeList(b *strings.Builder, m markup) {
 	}
 }
 
-// reason is why a principle holds, as the end of a sentence, or "".
+// reason returns the reason for a principle after a colon, or "".
 func reason(p *corpus.Principle) string {
 	if why := (group{principle: p}).why(); why != "" {
 		return ": " + why

@@ -33,21 +33,18 @@ type List struct {
 	Omitted int
 	// ForChange says that the items have evidence, and Explain adds their scores.
 	ForChange, Explain bool
-	// Places are where things are on a site; the Markdown of a list with them
-	// leads there, and without to the files of the corpus.
+	// Places makes links point to the site. If it is nil, they point to files.
 	Places *Places
 }
 
-// Places say where on a site things of a checklist are, as addresses, relative to
-// the list.
+// Places returns addresses on the site, relative to the list.
 type Places struct {
 	Principle func(*corpus.Principle) string
 	// Source gives the name of a place too.
 	Source func(Source) (name, address string)
 }
 
-// Write writes a list in a format. It writes nothing to w before the whole
-// document is made, so that a caller never has half of one.
+// Write writes a list in a format. If rendering fails, it writes nothing.
 func (l *List) Write(w io.Writer, format string) error {
 	var b strings.Builder
 	var err error
@@ -75,8 +72,7 @@ func (l *List) Write(w io.Writer, format string) error {
 	return err
 }
 
-// Shorten leaves as many items in the list as GitHub takes for a task list. The list then
-// ends with a line about the others.
+// Shorten drops items until the list fits into a GitHub comment.
 func (l *List) Shorten() {
 	fits := func(items int) bool {
 		part := *l
@@ -104,7 +100,7 @@ func (l *List) forGitHub() string {
 	return b.String()
 }
 
-// gitHubLength is the length of a text as GitHub may count it: a form sends each line end as
+// gitHubLength returns the length of a text as GitHub may count it: a form sends each line end as
 // two characters, and a character beyond the first 65,536 of Unicode counts as two.
 func gitHubLength(text string) int {
 	n := strings.Count(text, "\n")
@@ -121,7 +117,7 @@ func (l *List) onGitHub(path string) string {
 	return strings.TrimSuffix(l.Repository, "/") + "/blob/HEAD/" + l.inFolder(path)
 }
 
-// inFolder is the destination of a link to a file of the corpus.
+// inFolder returns the destination of a link to a file of the corpus.
 func (l *List) inFolder(path string) string { return destination(l.Folder + path) }
 
 const task = "- [ ] "
@@ -186,7 +182,7 @@ func (m markup) plainItem(b *strings.Builder, i *Item) {
 	b.WriteByte('\n')
 }
 
-// principleAddress is where a principle is, as the destination of a link.
+// principleAddress returns the link destination of a principle.
 func (m markup) principleAddress(p *corpus.Principle) string {
 	if m.places != nil {
 		return m.places.Principle(p)
@@ -194,7 +190,7 @@ func (m markup) principleAddress(p *corpus.Principle) string {
 	return principleLink(p, m.link)
 }
 
-// place is the name of a source, and where it is.
+// place returns the name and the link destination of a source.
 func (m markup) place(s Source) (name, address string) {
 	if m.places != nil {
 		return m.places.Source(s)

@@ -8,8 +8,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// A Filter chooses items that every part of it allows; an empty part allows
-// all.
+// A Filter selects the items that match all its fields. Empty fields match everything.
 type Filter struct {
 	// Domains are names, Documents paths; Principles are P6 of every domain
 	// chosen, or messaging/P6 of one.
@@ -18,10 +17,10 @@ type Filter struct {
 	Keep []func(*Item) bool
 }
 
-// An UnknownError says that a name is not one of the corpus.
+// An UnknownError reports a name that the corpus doesn't have.
 type UnknownError struct {
 	What, Name string
-	// Candidates are the names there are.
+	// Candidates are the known names.
 	Candidates []string
 }
 
@@ -46,7 +45,7 @@ func (f Filter) chooses(item *Item) bool {
 	if len(f.Domains) > 0 && !slices.ContainsFunc(f.Domains, item.belongsTo) {
 		return false
 	}
-	if len(f.Documents) > 0 && !slices.ContainsFunc(f.Documents, item.standsIn) {
+	if len(f.Documents) > 0 && !slices.ContainsFunc(f.Documents, item.isFrom) {
 		return false
 	}
 	if len(f.Principles) > 0 && !slices.ContainsFunc(item.breached(), func(p *corpus.Principle) bool {
@@ -64,12 +63,12 @@ func (i *Item) belongsTo(name string) bool {
 	return name == i.Domain.Name || name == i.Domain.Short || name == i.Domain.Path
 }
 
-// standsIn reports whether an item belongs to a document or comes from it.
-func (i *Item) standsIn(path string) bool {
+// isFrom reports whether an item belongs to a document or comes from it.
+func (i *Item) isFrom(path string) bool {
 	return i.Document.Path == path || slices.ContainsFunc(i.Sources, func(s Source) bool { return s.Path == path })
 }
 
-// breached are all principles of an item.
+// breached returns all principles of an item.
 func (i *Item) breached() []*corpus.Principle { return slices.Concat(i.Principles, i.Secondary) }
 
 func (f Filter) known(c *corpus.Corpus) error {

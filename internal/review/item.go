@@ -27,7 +27,7 @@ const (
 type Item struct {
 	// ID is made from the domain, the primary principle and the first words of
 	// the violation ("messaging/P6/unbounded-prefetch"), or kept from a
-	// sign-off; Alias is the former where the two differ, else "".
+	// sign-off; in that case, Alias is the id that it would have otherwise.
 	ID, Alias string
 	Kind      Kind
 	Domain    *corpus.Domain
@@ -39,11 +39,11 @@ type Item struct {
 	Text string
 	// AntiPattern is the id of the anti-pattern that the item is, or "".
 	AntiPattern string
-	// Sources are the places the item comes from, the first its own.
+	// Sources are the places that list the item.
 	Sources []Source
-	// Remark says where the documents that hold the item differ.
+	// Remark describes how these places differ.
 	Remark string
-	// Evidence is why the item matters for a change; nil if it is for any.
+	// Evidence is why the item matters for a change; nil without a diff.
 	Evidence *Evidence
 
 	stem string // what identifies the item within its principle
@@ -67,13 +67,12 @@ type Source struct {
 	Line int
 }
 
-// String is "path#line".
+// String returns "path#line".
 func (s Source) String() string { return fmt.Sprintf("%s#%d", s.Path, s.Line) }
 
-// Items are the violations and anti-patterns of a corpus as items, in the order
-// of domains, documents and rows. A violation that stands in several documents
-// of a domain is one item with all its sources, and so is an anti-pattern with
-// the rows that name it. An item that was accepted has the id of its sign-off.
+// Items returns the violations and anti-patterns of a corpus, in the order of domains,
+// documents, and rows. Equal rows of a domain share one item, and so do an anti-pattern and
+// the rows that name it. An accepted item has the id of its sign-off.
 func Items(c *corpus.Corpus) []*Item {
 	var items []*Item
 	byKey := map[string]*Item{}
@@ -107,7 +106,7 @@ func Items(c *corpus.Corpus) []*Item {
 	return items
 }
 
-// Arrange orders items by domain, and leaves their order within one.
+// Arrange sorts items by domain, and keeps their order within a domain.
 func Arrange(c *corpus.Corpus, items []*Item) []*Item {
 	place := map[*corpus.Domain]int{}
 	for i, d := range c.Domains {
@@ -117,8 +116,7 @@ func Arrange(c *corpus.Corpus, items []*Item) []*Item {
 	return items
 }
 
-// key is what two rows share that say the same: the anti-pattern they name, or
-// their words before the parenthesis.
+// key is equal for rows that name the same anti-pattern, or have the same text before the parenthesis.
 func (i *Item) key() string {
 	if i.AntiPattern != "" {
 		return i.Domain.Path + "\x00id\x00" + i.AntiPattern
@@ -126,7 +124,7 @@ func (i *Item) key() string {
 	return i.Domain.Path + "\x00" + leading(i.Text)
 }
 
-// leading is a violation's text before its parenthesis, without regard to case
+// leading returns a violation's text before its parenthesis, without regard to case
 // and spaces.
 func leading(text string) string {
 	if i := strings.Index(text, " ("); i > 0 {
@@ -145,13 +143,12 @@ func newItem(c *corpus.Corpus, d *corpus.Domain, v *corpus.Violation) *Item {
 	item.words = split(v.Text, v.Code, 0)
 	if item.AntiPattern = c.AntiPatternOf(v); item.AntiPattern != "" {
 		item.stem = strings.TrimPrefix(item.AntiPattern, d.Short+"-")
-		item.words = unlabelled(item.words, item.AntiPattern)
+		item.words = unlabeled(item.words, item.AntiPattern)
 	}
 	return item
 }
 
-// merge adds the same violation of another document: its sources, its
-// principles, and a remark where the two are not the same.
+// merge adds the sources and principles of an equal row, and a remark if the rows differ.
 func (i *Item) merge(other *Item) {
 	if !slices.Equal(other.Principles, i.Principles) || !slices.Equal(other.Secondary, i.Secondary) {
 		i.remark(fmt.Sprintf("%s breaches %s", other.Sources[0], breaches(other)))
@@ -191,7 +188,7 @@ func (i *Item) remark(text string) {
 	i.Remark = text
 }
 
-// breaches are an item's principles for people: "P5, P6 and then P3".
+// breaches returns an item's principles for people: "P5, P6 and then P3".
 func breaches(i *Item) string {
 	text := strings.Join(ids(i.Principles), ", ")
 	if text == "" {
@@ -211,8 +208,7 @@ func ids(principles []*corpus.Principle) []string {
 	return out
 }
 
-// fromAntiPattern is the item of a registered anti-pattern, nil where its
-// domain is not part of the corpus.
+// fromAntiPattern returns the item of a registered anti-pattern, or nil if its domain is unknown.
 func fromAntiPattern(a *corpus.AntiPattern) *Item {
 	if a.Domain == nil {
 		return nil
@@ -242,13 +238,12 @@ func targets(refs []*corpus.Reference) []*corpus.Principle {
 	return unique(out)
 }
 
-// slugWords is how many words of a violation its id holds.
+// slugWords is how many words of a violation its id contains.
 const slugWords = 6
 
-// identify gives every item its id. Items that would share one are told apart by
-// their document, all of them, so that the order of documents does not matter;
-// within one document by all their words. One that was accepted keeps the id of
-// its sign-off.
+// identify sets the id of each item. If ids collide, all of them get the name of their document,
+// so that the order of documents doesn't matter. If they still collide, they get all their
+// words. An accepted item keeps the id of its sign-off.
 func identify(c *corpus.Corpus, items []*Item) {
 	for _, i := range items {
 		i.ID = i.prefix() + slug(i.stem, slugWords)
@@ -282,7 +277,7 @@ func base(path string) string {
 	return strings.TrimSuffix(path[strings.LastIndexByte(path, '/')+1:], ".md")
 }
 
-// prefix is the part of an id before its words.
+// prefix returns the part of an id before its words.
 func (i *Item) prefix() string {
 	principle := "-"
 	if len(i.Principles) > 0 {
@@ -298,11 +293,11 @@ func (i *Item) prefix() string {
 	return prefix
 }
 
-// trailing are words that an id does not end in, where it is cut.
+// trailing are words that are dropped from the end of an id.
 var trailing = strings.Fields("after and apart as at before but by for from if in into is no not of on only or over than to until when where while whose with without")
 
-// slug joins the first words of a text for an id; articles and relatives are
-// left out, since they come and go as a sentence is polished.
+// slug joins the first words of a text for an id. It skips articles and relative pronouns,
+// because edits often add or remove them.
 func slug(text string, most int) string {
 	out := make([]string, 0, min(most, 16))
 	for word := range strings.FieldsSeq(text) {

@@ -180,7 +180,7 @@ func yamlFault(file *source.File, err error) (source.Span, error) {
 	return file.LineSpan(min(line, file.Line(len(file.Text)))), errors.New(message)
 }
 
-// keySpan is the place of a top-level key.
+// keySpan returns the place of a top-level key.
 func keySpan(file *source.File, key string) source.Span {
 	at := max(0, strings.Index("\n"+file.Text, "\n"+key+":"))
 	return source.Span{Start: at, End: min(len(file.Text), at+len(key))}

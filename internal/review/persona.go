@@ -9,8 +9,7 @@ import (
 	"atelier/internal/source"
 )
 
-// Audiences are who a checklist is made for: a program with nothing but the
-// files, or a person in a conversation.
+// Audiences are the readers of a checklist: coding agents and people.
 var Audiences = []string{Agent, Peer}
 
 // The audiences.
@@ -29,7 +28,7 @@ type Persona struct {
 	Audience string
 }
 
-// Personas are the personas of an audience that review any of the items.
+// Personas returns the personas of an audience that review any of the items.
 func Personas(c *corpus.Corpus, audience string, items []*Item) []Persona {
 	var out []Persona
 	for _, doc := range c.Documents {
@@ -64,7 +63,7 @@ func persona(doc *corpus.Document, row *parse.Row) Persona {
 	return p
 }
 
-// domainsNamed are the domains that a cell refers to, as a whole or by one of
+// domainsNamed returns the domains that a cell refers to, as a whole or by one of
 // their documents.
 func domainsNamed(doc *corpus.Document, cell *parse.Block) []*corpus.Domain {
 	var out []*corpus.Domain

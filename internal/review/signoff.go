@@ -14,10 +14,10 @@ import (
 	"atelier/internal/source"
 )
 
-// A Signoff says that somebody accepted an item as it read on a day.
+// A Signoff records who accepted the text of an item, and when.
 type Signoff struct {
 	Item string `json:"-"`
-	// Text is the violation, normalised.
+	// Text is the violation, normalized.
 	Text string `json:"text"`
 	// Principles are the name ("messaging/P6") and the text of each principle.
 	Principles []AcceptedPrinciple `json:"principles"`
@@ -46,13 +46,12 @@ type SignoffsError struct {
 	Message string
 }
 
-// Error is "path:line: message".
+// Error returns "path:line: message".
 func (e *SignoffsError) Error() string {
 	return fmt.Sprintf("%s:%d: %s", e.File.Path, e.File.Line(e.Span.Start), e.Message)
 }
 
-// SignoffsOf are the sign-offs of a corpus, none where it has no file of them. An
-// error is a [SignoffsError].
+// SignoffsOf returns the sign-offs of a corpus. Its errors are of type [SignoffsError].
 func SignoffsOf(c *corpus.Corpus) (Signoffs, error) {
 	if c.Signoffs == nil {
 		return Signoffs{}, nil
@@ -70,7 +69,7 @@ func readSignoffs(file *source.File) (Signoffs, error) {
 		return nil, &SignoffsError{file, source.Span{Start: at, End: end}, fmt.Sprintf(format, args...)}
 	}
 	if at := conflict(file.Text); at >= 0 {
-		return fail(at, "a merge left its marks here; keep the lines of both sides, and of an item that has two the one that holds")
+		return fail(at, "unresolved merge conflict; keep the lines of both sides, but only one line per item")
 	}
 	if strings.TrimSpace(file.Text) == "" {
 		return fail(0, "the file is empty; remove it, or write {\"schema\": 1}")
@@ -79,28 +78,23 @@ func readSignoffs(file *source.File) (Signoffs, error) {
 		return fail(at, "this is not JSON: %v", err)
 	}
 	if token, err := d.Token(); err != nil || token != json.Delim('{') {
-		return fail(0, "sign-offs are an object")
+		return fail(0, "the file must contain a JSON object")
 	}
 	versioned := false
 	for d.More() {
 		at := int(d.InputOffset())
 		at += len(file.Text[at:]) - len(strings.TrimLeft(file.Text[at:], " \t\n,")) // the start of the entry
-		token, err := d.Token()
-		if err != nil {
-			return fail(int(d.InputOffset()), "this is not JSON: %v", err)
-		}
-		key, _ := token.(string) // the decoder takes nothing else for a key
+		token, _ := d.Token()                                                       // the text is valid JSON
+		key, _ := token.(string)
 		var raw json.RawMessage
-		if err := d.Decode(&raw); err != nil {
-			return fail(int(d.InputOffset()), "this is not JSON: %v", err)
-		}
+		_ = d.Decode(&raw)
 		switch {
 		case key == schemaKey && string(raw) != "1":
 			return fail(at, "this atelier reads schema 1, not %s", raw)
 		case key == schemaKey:
 			versioned = true
 		case out[key] != nil:
-			return fail(at, "%q stands twice; keep the line that holds", key)
+			return fail(at, "%q is listed twice; remove the outdated line", key)
 		default:
 			s, err := readSignoff(key, raw)
 			if err != nil {
@@ -115,7 +109,7 @@ func readSignoffs(file *source.File) (Signoffs, error) {
 	return out, nil
 }
 
-// conflict is the offset of the first mark that a merge left in a text, or -1.
+// conflict returns the offset of the first merge conflict marker, or -1.
 func conflict(text string) int {
 	at := 0
 	for line := range strings.Lines(text) {
@@ -146,15 +140,15 @@ func readSignoff(item string, raw json.RawMessage) (*Signoff, error) {
 		}
 	}
 	if s.By == "" {
-		return nil, errors.New("by names nobody")
+		return nil, errors.New("by is empty; add the name of the reviewer")
 	}
 	if _, err := time.Parse(time.DateOnly, s.Date); err != nil {
-		return nil, fmt.Errorf("date is %q, not a day like 2026-08-05", s.Date)
+		return nil, fmt.Errorf("date is %q, not a date such as 2026-08-05", s.Date)
 	}
 	return s, nil
 }
 
-// Encode is the file of sign-offs: sorted, one a line.
+// Encode returns the sign-off file: sorted, with one sign-off per line.
 func (s Signoffs) Encode() ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteString("{\n")
@@ -173,7 +167,7 @@ func (s Signoffs) Encode() ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// encode is the compact JSON of a value, with <, > and & as they are.
+// encode returns the compact JSON of a value, with <, > and & as they are.
 func encode(v any) (string, error) {
 	var b strings.Builder
 	enc := json.NewEncoder(&b)
@@ -182,7 +176,7 @@ func encode(v any) (string, error) {
 	return strings.TrimSuffix(b.String(), "\n"), err
 }
 
-// Accept records an item as it reads now.
+// Accept records the current text of an item.
 func (s Signoffs) Accept(i *Item, by, date string) {
 	accepted := &Signoff{Item: i.ID, Text: source.OneLine(i.Text), Principles: []AcceptedPrinciple{}, By: by, Date: date}
 	for _, p := range i.breached() {

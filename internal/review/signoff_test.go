@@ -130,7 +130,7 @@ func TestSignoffsAreReadStrictly(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                             "f.json:1: the file is empty",
 		" \n":                          "f.json:1: the file is empty",
-		"[]":                           "f.json:1: sign-offs are an object",
+		"[]":                           "f.json:1: the file must contain a JSON object",
 		"x":                            "f.json:1: this is not JSON",
 		"{\n\"a\": 1,\n\"schema\": 1}": `f.json:2: "a": json: cannot unmarshal`,
 		`{"schema": 2}`:                "f.json:1: this atelier reads schema 1, not 2",
@@ -143,7 +143,7 @@ func TestSignoffsAreReadStrictly(t *testing.T) {
 		replaced(`"text":"X",`, ""):                                               `f.json:2: "a/P1/x": text is missing`,
 		replaced(`"text":"X"`, `"texts":"X"`):                                     "texts",
 		replaced(`"text":"X"`, `"text":null`):                                     "text is missing",
-		replaced(`"by":"Ada"`, `"by":""`):                                         "by names nobody",
+		replaced(`"by":"Ada"`, `"by":""`):                                         "by is empty; add the name of the reviewer",
 		replaced(`"by":"Ada"`, `"by":7`):                                          "cannot unmarshal number",
 		replaced(`,"date":"2026-08-05"`, ""):                                      "date is missing",
 		replaced(`2026-08-05`, "yesterday"):                                       `date is "yesterday"`,

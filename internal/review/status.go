@@ -9,7 +9,7 @@ import (
 	"atelier/internal/source"
 )
 
-// A State is what became of an item's sign-off.
+// A State tells whether an item is accepted.
 type State string
 
 // The states of items.
@@ -28,12 +28,11 @@ type Status struct {
 	State State
 	// Signoff is the sign-off of an accepted or reopened item.
 	Signoff *Signoff
-	// Changes say what is not as it was accepted, one a line.
+	// Changes list the differences from the accepted text.
 	Changes []string
 }
 
-// Statuses are the states of items, in their order, and the sign-offs whose
-// item is gone, by id.
+// Statuses returns the state of each item, and the sign-offs whose item no longer exists.
 func (s Signoffs) Statuses(items []*Item) (statuses []Status, gone []*Signoff) {
 	left := maps.Clone(s)
 	for _, i := range items {
@@ -53,8 +52,7 @@ func (s Signoffs) Statuses(items []*Item) (statuses []Status, gone []*Signoff) {
 	return statuses, gone
 }
 
-// changesSince says how an item differs from what was accepted. Where the domain of
-// the item has another name by now, names with the old one are read as new ones.
+// changesSince lists how an item differs from its sign-off. A renamed domain isn't a difference.
 func changesSince(s *Signoff, i *Item) []string {
 	rename := renamedDomain(domainOfID(s.Item), i.Domain)
 	var out []string
@@ -93,8 +91,8 @@ func changesSince(s *Signoff, i *Item) []string {
 	return out
 }
 
-// renamedDomain turns the names that a domain gives to its documents, principles
-// and anti-patterns: "messaging/queues", "messaging P6", "messaging-dual-write".
+// renamedDomain returns a function that updates the name of a domain in references such as
+// "messaging/queues", "messaging P6", and "messaging-dual-write".
 func renamedDomain(was string, now *corpus.Domain) func(string) string {
 	if was == now.Name {
 		return func(text string) string { return text }

@@ -44,9 +44,9 @@ func split(text string, code []parse.Range, start int) []part {
 	return out
 }
 
-// unlabelled is a text without the id of its anti-pattern, which comes first ("id: text")
+// unlabeled returns a text without the id of its anti-pattern, which comes first ("id: text")
 // or last ("text (id)"). Lists show the id by itself.
-func unlabelled(parts []part, id string) []part {
+func unlabeled(parts []part, id string) []part {
 	n := len(parts)
 	switch {
 	case n > 1 && parts[0] == part{id, true} && strings.HasPrefix(parts[1].text, ": "):
@@ -63,10 +63,10 @@ func unlabelled(parts []part, id string) []part {
 	return parts
 }
 
-// principleText is the title and the statement of a principle.
+// principleText returns the title and the statement of a principle.
 func principleText(p *corpus.Principle) string {
 	return p.Title + strings.TrimSpace(". "+p.Domain.First.StatementText(p.Definition))
 }
 
-// principleName is a principle's name within the corpus, "messaging/P6".
+// principleName returns a principle's name within the corpus, "messaging/P6".
 func principleName(p *corpus.Principle) string { return p.Domain.Name + "/" + p.ID() }

@@ -14,10 +14,9 @@ type Touched struct {
 	Unmapped []string
 }
 
-// Touch selects by paths: those of the corpus's own documents select the items
-// of the document, that of first principles, and one that is gone, the whole
-// domain; all others the domains that domainsOf gives for them. prefix is the corpus root's own path in
-// the tree that the paths are relative to, "" or ending in "/".
+// Touch selects items by changed paths. A document selects its own items. A first-principles
+// document or a deleted document selects its domain. For other paths, domainsOf decides.
+// prefix is the path of the corpus in the repository: empty, or with a trailing slash.
 func Touch(c *corpus.Corpus, paths []string, prefix string, domainsOf func(path string) []string) *Touched {
 	t := &Touched{domains: map[*corpus.Domain]bool{}, documents: map[string]bool{}}
 	for _, path := range paths {
@@ -45,8 +44,7 @@ func Touch(c *corpus.Corpus, paths []string, prefix string, domainsOf func(path 
 	return t
 }
 
-// domainOfGone is the domain of a path that names no document: one that the change
-// deleted or gave another name.
+// domainOfGone returns the domain of a document that the change deleted or renamed.
 func domainOfGone(c *corpus.Corpus, path, prefix string) *corpus.Domain {
 	name, ok := strings.CutPrefix(path, prefix)
 	if !ok || !strings.HasSuffix(name, ".md") || c.Document(name) != nil {
@@ -78,7 +76,7 @@ func (t *Touched) Keeps(i *Item) bool {
 		return true
 	}
 	for path := range t.documents {
-		if i.standsIn(path) {
+		if i.isFrom(path) {
 			return true
 		}
 	}
