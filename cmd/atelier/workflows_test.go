@@ -77,7 +77,7 @@ func TestHostileComment(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, script, _ := strings.Cut(string(text), "script: |\n")
-	evil := "@team #12 [a](https://evil.example) <img src=x> `` www.evil.example\n# x"
+	evil := "@team #12 [a](https://evil.example) <img src=x> `` www.evil.example wwwww.w.evil.example\n# x"
 	items, err := json.Marshal(map[string]any{"items": []any{map[string]any{
 		"id": evil, "violation": evil, "evidence": map[string]any{"path": evil, "line": evil, "text": evil, "look": evil, "breach": evil, "fine": evil},
 	}}})

@@ -35,7 +35,7 @@ jobs:
             if (!pull || !saved.isFile() || saved.size > 1000000) return
 
             // Text without links, mentions, and HTML, and code that can't leave its backticks.
-            const text = (s) => String(s).replace(/(www)\./gi, '$1 ').replace(/[^\w .,;:'"()%+-]/g, ' ').slice(0, 300)
+            const text = (s) => String(s).replace(/www\./gi, ' ').replace(/[^\w .,;:'"()%+-]/g, ' ').slice(0, 300)
             const code = (s) => '`' + (String(s).replace(/[`\s]+/g, ' ').trim().slice(0, 150) || ' ') + '`'
             const items = JSON.parse(fs.readFileSync('items/items.json', 'utf8')).items.slice(0, 10).map((i) => [
               `- [ ] **${text(i.violation)}**`,

@@ -138,7 +138,7 @@ func TestSignoffsAreReadStrictly(t *testing.T) {
 		good + "x":                     "f.json:5: this is not JSON: invalid character 'x' after top-level value",
 		good[:40]:                      "f.json:2: this is not JSON",
 		replaced("},\n", "}\n"):        "f.json:3: this is not JSON",
-		replaced(`"schema": 1`, entry+"\n"+`"schema": 1`):                         `f.json:3: "a/P1/x" stands twice`,
+		replaced(`"schema": 1`, entry+"\n"+`"schema": 1`):                         `f.json:3: "a/P1/x" is listed twice`,
 		replaced(`"text":"X"`, `"text":X`):                                        `f.json:2: this is not JSON: invalid character 'X'`,
 		replaced(`"text":"X",`, ""):                                               `f.json:2: "a/P1/x": text is missing`,
 		replaced(`"text":"X"`, `"texts":"X"`):                                     "texts",
@@ -148,8 +148,8 @@ func TestSignoffsAreReadStrictly(t *testing.T) {
 		replaced(`,"date":"2026-08-05"`, ""):                                      "date is missing",
 		replaced(`2026-08-05`, "yesterday"):                                       `date is "yesterday"`,
 		replaced(`2026-08-05`, "2026-02-30"):                                      `date is "2026-02-30"`,
-		"{\n<<<<<<< ours\n" + entry + "\n=======\n>>>>>>> theirs\n\"schema\": 1}": "f.json:2: a merge left its marks here",
-		"{\n" + entry + "\n=======\n\"schema\": 1}":                               "f.json:3: a merge left its marks here",
+		"{\n<<<<<<< ours\n" + entry + "\n=======\n>>>>>>> theirs\n\"schema\": 1}": "f.json:2: unresolved merge conflict",
+		"{\n" + entry + "\n=======\n\"schema\": 1}":                               "f.json:3: unresolved merge conflict",
 	} {
 		_, err := read(text)
 		var fault *SignoffsError

@@ -127,7 +127,7 @@ supply-chain/P9/registry-fallback:
 
 supply-chain/P1/ci-runs-command-rewrites-lockfile:
   files: [workflow, image]
-  when: '\bnpm (install|i)(\s*$|\s+--(?:prefer|no-audit|legacy)| &&)|cargo install [^-]*$|bundle update|--no-frozen-lockfile|composer update|\bnpm install -g [\w-]+$'
+  when: '\bnpm (install|i)(\s*$|\s+--(?:prefer|no-audit|legacy)| &&)|cargo install [^-]*$|bundle update|--no-frozen-lockfile|composer update'
   match: 'run: npm install'
   not: ['run: npm ci', 'run: npm install -g pnpm']
   look: the versions that this run installs
