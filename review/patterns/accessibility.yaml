@@ -32,14 +32,28 @@ accessibility/P3/outline-none-with-nothing-in-its:
   breach: people can't see where they are
   fine: another visible mark replaces the outline
 
+accessibility/P4/grey-text-of-321-on-white:
+  files: [interface code, style]
+  when: '["'' ]text-(gray|slate|zinc|neutral|stone)-(300|400)\b|text-[\w-]+/[345]0\b|^\s*color: #(999|aaa|bbb|888|999999|9ca3af);'
+  except: 'dark:|Icon|<svg|\b(size|w)-\d'
+  unless: 'bg-(black|\w+-[789]00)'
+  common: true
+  match: '<p class="text-gray-400">'
+  look: the color behind the text
+  breach: 'the contrast is below 4.5:1'
+  fine: the background is dark, or it is a decoration
+
 accessibility/P5/text-container-with-fixed-height:
-  files: style
-  when: '^\s*height: \d\d+px'
-  then: '\A([^}].*\n)*(font-size|line-height)'
-  match: "height: 24px;\nfont-size: 14px;"
-  look: 'the element with text at 200 %'
-  breach: the text is cut off or overlaps
-  fine: the element contains no text
+  - files: style
+    when: '^\s*height: \d\d+px'
+    then: '\A([^}].*\n)*(font-size|line-height)'
+    match: "height: 24px;\nfont-size: 14px;"
+    look: 'the element with text at 200 %'
+    breach: the text is cut off or overlaps
+    fine: the element contains no text
+  - files: interface code
+    when: 'class(Name)?="[^"]* h-\[\d\d+px\][^"]*(text-|overflow-hidden)'
+    match: '<p class="p-2 h-[40px] text-sm">'
 
 accessibility/P5/maximum-scale1-in-viewport-declaration:
   files: '**'
@@ -203,11 +217,11 @@ accessibility/P4/invalid-fields-shown-by-red-border:
   fine: a text or a symbol says the same
 
 accessibility/P6/parallax-ignores-reduced-motion-setting:
-  files: style
-  when: '^\s*animation: [^;]*infinite|@keyframes'
-  unless: prefers-reduced-motion
+  files: [style, interface code]
+  when: '^\s*animation: [^n]|@keyframes|whileInView|\banimate=\{|\banimate-(bounce|ping|marquee)|behavior: [''"]?smooth|gsap\.|transition:(fly|slide)'
+  unless: '(?i)reduced-?motion|motion-(safe|reduce)|spin'
   common: true
-  match: 'animation: spin 1s infinite;'
+  match: 'animation: slide 1s infinite;'
   look: the page with reduced motion switched on
   breach: it still moves
   fine: the animation stops, or is replaced by a fade

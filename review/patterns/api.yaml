@@ -43,13 +43,20 @@ api/P3/status-200-error:
   fine: the status says that it failed
 
 api/P3/error-whose-only-machine-readable-part:
-  files: code
-  when: 'new (Http|BadRequest|Forbidden|NotFound|Conflict)Exception\(|\.status\((4\d\d|5\d\d)\)\.(json|send)\(\{?\s*(message|error|msg|detail)?:?\s*[''"`]|HTTPException\(.*detail=|http\.Error\(w, "|\babort\(4\d\d, |NextResponse\.json\(\{ (error|message): |[^t]Response\.json\(\{ (error|message): |render json: \{ ?(error|message)|(BadRequest|NotFound|Forbidden|Conflict|Unprocessable\w*)\([^"`]*(errors\.New\(|fmt\.Errorf\(|, ?[''"`])|\.(BadRequest|NotFound|Forbidden|Conflict|Unauthorized)Error\(\s*[''"`]|gin\.H\{"(error|message)"|ResponseStatusException\(|echo\.NewHTTPError\(|(BadRequest|NotFound|Forbidden)Exception\([''"`]|\bbad_request\(|\b(json|JSON)\(\{ ?(error|message)\b.*status: 4|HttpResponseBadRequest\(|\bbadRequest\(|JsonResponse\(\{"error|status\.Errorf\(codes\.InvalidArgument|[eE]rror\w*\(.*http\.StatusBadRequest|\.status\(4\d\d\)\.(json|send)\(\{|raise HTTPException\(|abort\(4\d\d'
-  unless: '(?i)\bcode: [''"]|"code"'
-  match: ['return res.status(400).json({ message: "Name is missing" })', 'raise HTTPException(status_code=400, detail="bad")']
-  look: how a program tells this error from others with the same status
-  breach: it must read the sentence
-  fine: the body has a stable code
+  - files: code !interface
+    when: &refusal '(?i)(status|code|abort|error|exception|json|response|header)\w*[(:= ]+4(00|09|22)\b|, 4(00|09|22)\)?[,;]?$|bad_?request|unprocessable|status_?conflict|codes\.InvalidArgument'
+    except: '==|!=|import |^\s*(use|from|case|class|@\w+)\b|assert|description|^\s*\w+,$|render :|turbo_stream'
+    outside: 'mod \w*tests?\b|fn test_'
+    unless: '(?i)\b(error_?)?code[''"]?[:=] ?[''"A-Z]|problem'
+    match: [return c.Status(400).SendString("no name"), 'render json: { error: text }, status: :unprocessable_entity']
+    not: 'if (answer.status == 400) {'
+    look: how a program tells this error from others with the same status
+    breach: it must read the sentence
+    fine: the body has a stable code
+  - files: code
+    when: 'new (Http|Forbidden|Conflict)Exception\(|raise HTTPException\(|\.status\(4\d\d\)\.(json|send)\(\{|[jJ]son\(\{ ?(error|message)\b|render json: \{ ?error|gin\.H\{"error"|ResponseStatusException\('
+    except: '\bcode[''"]?:'
+    match: raise HTTPException(403, "not yours")
 
 api/P4/list-operation-without-maximum-page-size:
   - files: code
@@ -70,7 +77,7 @@ api/P4/list-operation-without-maximum-page-size:
 
 api/P4/offset-paging:
   files: code
-  when: '\bOFFSET\s*(\$|\?|:|%|\{|@|#)|\b(With|set|Set)?Offset\(((\w+\.)?\w*([oO]ffset|[pP]age|[sS]kip)|\()|\.offset\((\w*([oO]ffset|[pP]age|[sS]kip)|\(|\d)|\bskip:\s*(\(|page|offset|\w+ \*)|\.skip\((\(|page|offset)|\boffset: (\(|page|offset\b)|PageRequest\.of\([a-z]'
+  when: '\bOFFSET\s*(\$|\?|:|%|\{|@|#)|\b(With|set|Set)?Offset\(((\w+\.)?\w*([oO]ffset|[pP]age|[sS]kip)|\()|\.offset\((\w*([oO]ffset|[pP]age|[sS]kip)|\(|\d)|\bskip:\s*(\(|page|offset|\w+ \*)|\.skip\((\(|page|offset)|\boffset: (\(|page|offset\b)|PageRequest\.of\([a-z]|\bPaginator\(|\.paginate\(|\.page\(params|\(\w*[pP]age\w* - 1\) \* '
   match: ['SELECT * FROM t LIMIT 50 OFFSET $1', 'skip: (page - 1) * limit']
   not: 'className="ring-offset-2"'
   look: the size of the table, and what a client sees while rows arrive
@@ -139,7 +146,7 @@ api/P8/429-without-retry-after-or-limit-appears:
 
 api/P3/field-errors-reported-one-at-time:
   files: code
-  when: &refusal 'status\(400\)|[bB]ad_?[rR]equest|BAD_REQUEST|abort\(400|status(_code)?[:=] ?400|codes\.InvalidArgument|ValidationError\('
+  when: *refusal
   except: 'Errors\b'
   inside: '\b(if|unless)\b'
   outside: '\bmatch |\bswitch |\bcatch\b|except\b'

@@ -20,7 +20,7 @@ architecture/P2/business-rule-reads-machines-clock:
   files: code
   when: '[<>]=? ?(new Date\(\)|Date\.now\(\)|datetime\.now\(|timezone\.now\(|Time\.(now|current))|(isBefore|isAfter|Before|After)\((new Date\(\)|time\.Now|LocalDate\w*\.now|Instant\.now)|(timezone\.now\(\)|datetime\.now\(\)|Time\.now|Time\.current) ?[<>]|(==|\.\.) ?(Date|Time)\.(current|today|now)\b|(datetime\.(now|utcnow)\([^)]*\)|timezone\.now\(\)|date\.today\(\)|LocalDate\w*\.now\(\)) ?(-|\+|\.(plus|minus))|time\.Now\(\)\.(After|Before|AddDate)\(|(Utc|SystemTime)::now\(\) [<>+-]|[<>]=? (Utc::)?now\(\)|\.(days?|hours?|minutes?|weeks?|months?)\.(ago|from_now)|\bnow\(\) [<>+-]|Date\.now\(\) (- \w+ )?[<>]|currentTimeMillis\(\) .*[<>]'
   except: 'performance\.now'
-  outside: 'mod tests?\b|fn test_'
+  outside: 'mod \w*tests?\b|fn test_'
   match: 'if (token.expiresAt < Date.now()) {'
   look: how a test can choose the date
   breach: the test depends on the day on which it runs

@@ -103,12 +103,19 @@ concurrency/P2/sleep-synchronisation:
       - go/P4/timesleep100-timemillisecond-before-assertion
   - files: rust code
     when: '\bsleep\('
-    inside: 'mod tests?\b|fn test_'
+    inside: 'mod \w*tests?\b|fn test_'
     match: "mod tests {\n  sleep(second).await;"
   - files: javascript code
-    when: '^\s*(window\.)?setTimeout\('
-    contains: '\.(focus|click|select|scroll\w*|reload)\('
+    when: '\bsetTimeout\('
+    except: '(?i)copied|toast|= (window\.)?setTimeout'
+    then: '\A(.*\n){1,5}\}, [1-5]?\d\d?\)'
     match: "setTimeout(() => {\n  input.focus()\n}, 100)"
+    look: what the timer waits for
+    breach: the delay is a guess about how long rendering or a request takes
+    fine: users are meant to notice the delay
+  - files: javascript code
+    when: '^\s*(window\.)?setTimeout\(.*, [1-5]?\d\d?\)'
+    match: 'setTimeout(() => input.focus(), 50)'
     look: what the timer waits for
     breach: the delay is a guess about how long rendering or a request takes
     fine: users are meant to notice the delay

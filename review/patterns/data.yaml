@@ -21,14 +21,22 @@ data/P4/timestamp-without-zone-for-instant-written:
   fine: the column has a time zone
 
 data/P4/column-in-null-means-unknown:
-  files: [migration, '**/{models,schema}*', '**/models/**']
-  when: '(?i)^\s*(alter table \S+ )?(add column )?[`"]?\w+[`"]? bool(ean)?( null| default null)?[,;]?$|(t\.boolean|add_column) :.*\w$|BooleanField\(.*null=True|\bbool(ean)?\b.*nullable=true|\bBoolean\?|bool \| None\b'
-  except: '(?i)null: false|not null|default: |:(string|integer|text|datetime|bigint|json\w*|uuid|date|float|decimal)'
-  match: ['  add column active boolean;', 'active = models.BooleanField(null=True)']
-  not: '  active boolean not null,'
-  look: the queries that filter by this column
-  breach: rows with NULL are in neither of the two groups
-  fine: NULL has one meaning, and a comment says which
+  - files: [migration, '**/{models,schema}*', '**/models/**']
+    when: '(?i)^\s*(alter table \S+ )?(add column )?[`"]?\w+[`"]? bool(ean)?( null| default null)?[,;]?$|(t\.boolean|add_column) :.*\w$|BooleanField\(.*null=True|\bbool(ean)?\b.*nullable=true|\bBoolean\?|bool \| None\b'
+    except: '(?i)null: false|not null|default: |:(string|integer|text|datetime|bigint|json\w*|uuid|date|float|decimal)'
+    match: ['  add column active boolean;', 'active = models.BooleanField(null=True)']
+    not: '  active boolean not null,'
+    look: the queries that filter by this column
+    breach: rows with NULL are in neither of the two groups
+    fine: NULL has one meaning, and a comment says which
+  - files: python code !migration
+    when: '(Char|Text|Email|URL|Slug)Field\('
+    contains: 'null=True'
+    renewed: true
+    match: 'name = CharField(null=True, blank=True)'
+    look: what NULL and the empty text mean in this column
+    breach: both occur, and code treats them differently
+    fine: NULL has one documented meaning
 
 data/P5/read-change-in-code-and-write:
   files: code
@@ -198,14 +206,17 @@ data/P6/applied-migration-file-edited-afterwards:
     fine: the migration has its own copy
 
 data/P1/check-then-insert:
-  files: code
-  when: '\.exists[(?]|\w+Exists\(|\b(existing|exists|duplicate)\w*(, err)? :?= .*(?i:find|get|select|filter|query)'
-  except: '(?i)path|file|dir'
-  then: '\.(?i:create|insert|save)\w*!?\(|session\.add\('
-  match: "const existing = await User.findOne({ email })\nif (existing) throw e\nawait User.create({ email })"
-  look: the unique constraint in the database
-  breach: there is none, so two requests can insert the same value
-  fine: a constraint refuses the second one, and the code handles it
+  - files: code
+    when: '\.exists[(?]|\w+Exists\(|\b(existing|exists|duplicate)\w*(, err)? :?= .*(?i:find|get|select|filter|query)'
+    except: '(?i)path|file|dir'
+    then: '\.(?i:create|insert|save)\w*!?\(|session\.add\('
+    match: "const existing = await User.findOne({ email })\nif (existing) throw e\nawait User.create({ email })"
+    look: the unique constraint in the database
+    breach: there is none, so two requests can insert the same value
+    fine: a constraint refuses the second one, and the code handles it
+  - files: code
+    when: '\.(find_or_create_by|first_or_create|get_or_create|firstOrCreate|findOrCreate)\b'
+    match: 'Tag.find_or_create_by(name: name)'
 
 data/P5/row-count-of-conditional-update-ignored:
   files: 'code !interface !migration !**/migrations.*'

@@ -1,6 +1,6 @@
 deployment/P1/environment-name-compared-in-code:
   files: code
-  when: 'NODE_ENV\b.{0,6}[!=]==? ?[''"](prod|stag)|Rails\.env\.(production|staging)\?|(?i:\b(env|environment|app_env)\b)\)? ?[!=]==? ?[''"](prod|stag)|import\.meta\.env\.PROD\b|IsProduction\(\)|IS_PRODUCTION'
+  when: 'NODE_ENV\b.{0,6}[!=]==? ?[''"](prod|stag)|Rails\.env\.(production|staging)\?|(?i:\b(env|environment|app_env)\b)\)? ?[!=]==? ?[''"](prod|stag)|import\.meta\.env\.PROD\b|IsProduction\(\)|IS_PRODUCTION|Rails\.env\.(development|test|local)\?|NODE_ENV [!=]==? [''"](dev|test)|environment\([''"]prod'
   match: 'if (process.env.NODE_ENV === "production") {'
   look: the tests of the branch for production
   breach: the tested branch isn't the one that runs
@@ -64,9 +64,8 @@ deployment/P7/configuration-accepted-with-unknown-keys:
 deployment/P10/test-stage-without-time-limit-40:
   files: workflow
   when: '^  [\w-]+:$'
-  contains: 'runs-on:'
+  contains: '(?i)run: .*\b(test|pytest|rspec|playwright)'
   except: timeout-minutes
-  near: '(?i)run: .*test|pytest|rspec|playwright'
   common: true
   match: "jobs:\n  test:\n    runs-on: ubuntu-24.04\n    steps:\n      - run: make test"
   look: how long a hanging job runs

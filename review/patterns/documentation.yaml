@@ -15,7 +15,7 @@ documentation/P2/behaviour-changed-in-one-pull-request:
     look: the page that lists settings and options
     breach: users can learn about the new setting only from the code
     fine: the page is generated from this code
-  - files: ['code **/*{config,Config,settings,env}*', 'code **/{config,conf,settings}/**']
+  - files: ['code **/*{config,Config,settings,env}* !**/*.config.*', 'code **/{config,conf,settings}/**']
     without: docs
     when: '(process\.env\.|[gG]etenv\([''"]|environ(\.get\(|\[)[''"]|env::var\("|ENV(\.fetch\(|\[)[''"])[A-Z]+_[A-Z]'
     except: NODE_ENV
@@ -36,6 +36,17 @@ documentation/P3/command-in-guide-pasted-from-terminal:
   breach: nothing runs it, so it fails on the reader's machine after the next change
   fine: CI runs the commands of the page
 
+documentation/P4/reference-written-by-hand-beside-schema:
+  files: docs
+  with: code
+  when: '^\| *`[\w.-]+` *\|.*\|.*\|'
+  common: true
+  match: '| `timeout` | The time limit | `5` |'
+  look: the code that defines this setting or field
+  breach: nothing compares the table with the code
+  fine: the table is generated
+  same: [documentation/P4/limit-written-as-number-in-prose]
+
 documentation/P6/sleep11-without-cause-or-condition:
   - files: code
     when: '\b(time\.Sleep|Thread\.sleep|time\.sleep|thread::sleep|tokio::time::sleep|asyncio\.sleep)\((\w*\.)*\s*(\w+::)*(Duration::from_\w+\()?[\d.]*[1-9]|setTimeout\((resolve|r|res), *[1-9]|^\s*sleep[ (][\d.]+'
@@ -51,7 +62,8 @@ documentation/P6/sleep11-without-cause-or-condition:
 
 documentation/P10/narrated-code:
   files: code
-  when: '^\s*(//|#) (?i:(Get|Set|Create|Update|Delete|Return|Initialize|Loop|Iterate|Check|Call|Add|Remove|Fetch|Parse|Render|Save|Load|Send|Build|Convert|Filter|Import|Close|Open|Start|Stop|Print|Log)s?) (the |a |an |all |new |if |over |through |for )*[\w.]+( [\w.]+)?\.?$'
+  when: '^\s*(//|#) (Get|Set|Create|Update|Delete|Return|Initialize|Loop|Iterate|Check|Call|Add|Remove|Fetch|Parse|Render|Save|Load|Send|Build|Convert|Filter|Close|Open|Start|Stop|Log|Validate|Handle|Find|Extract|Calculate|Clear|Show|Apply|Sort|Generate) (the |a |all |if )*[\w.]+( [\w.]+){0,2}$'
+  outside: 'mod \w*tests?\b|fn test_'
   least: 2
   comments: true
   common: true
@@ -99,8 +111,8 @@ documentation/P5/heading-notes-advanced-or-troubleshooting:
 
 documentation/P6/workaround-with-neither-evidence-nor-condition:
   files: code
-  when: '(?i)(//|#|\*|<!--) ?.*\b(work-?around|hack|hacky|temporary fix|kludge|for some reason)\b'
-  except: 'https?://|#\d+'
+  when: '(?i)(//|#|\*|<!--) ?.*\b(work-?around|hack|hacky|temporary fix|kludge|for some reason)\b|(?i:(//|#) ?(todo|fixme)\b.*(remove|temporar)|(//|#) .*\b(for now|temporarily)\b)'
+  except: 'https?://|#\d+|(?i:\b(once|when|after|until)\b)'
   unless: '(?i)https?://[^\s]*(issues|bug|pull)'
   comments: true
   match: '// workaround for Safari'

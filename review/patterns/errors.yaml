@@ -29,6 +29,13 @@ errors/P1/swallowed-exception:
     when: '^\s*(_|\w+, _) :?= \w+(\.\w+)+\('
     except: 'Close\(|Cut|From\(|\.\(|Write|Fprint|Split'
     match: 'n, _ := strconv.Atoi(text)'
+  - files: code javascript
+    when: '\.catch\(.*\{$'
+    then: '\A(\S*(?i:log|console)\S*\(.*\n)?\}\)'
+    match: "save().catch((e) => {\n  console.error(e)\n})"
+  - files: code rust
+    when: 'Err\(\w+\) => (\w+::)?(error|warn|debug|eprintln)!'
+    match: 'Err(e) => warn!("{e}"),'
 
 errors/P1/failure-reported-by-sentinel-inside-range:
   files: code
@@ -41,7 +48,7 @@ errors/P1/failure-reported-by-sentinel-inside-range:
 
 errors/P2/catch-all-at-bottom-of-call-chain:
   - files: code
-    when: 'catch \((final )?(Exception|Throwable) \w+\)|catch \(Exception\)|rescue (StandardError|Exception)\b|rescue => '
+    when: 'catch \((final )?(Exception|Throwable) \w+\)|catch \(Exception\)|rescue (StandardError|Exception)\b|rescue => |^\s*rescue$|catch \(\\?(Exception|Throwable)\b|catch \(\w+: (Exception|Throwable)\)'
     except: '\b(throw|raise)\b'
     match: 'catch (Exception e) {'
     look: what the handler returns or logs, and who called this method
@@ -69,7 +76,8 @@ errors/P4/bare-cause-passed-through-three-layers:
 
 errors/P4/request-body-or-token-copied:
   files: code
-  when: '(Errorf|\bError|Exception|raise \w+)\(.*(JSON\.stringify\((req|body|payload|data|response)|string\(body\)|response\.text\b|resp\.text\b|request\.body)'
+  when: '(Errorf|\bError|Exception|raise \w+)\(.*(JSON\.stringify\((req|body|payload|data|response)|string\(body\)|response\.text\b|resp\.text\b|request\.body)|(Errorf|Error|raise)\b.*(response|resp|res)\.(body|data|text)\b|Error\(`.*\$\{\w*([bB]ody|errorText)\}'
+  except: '\.data\.\w'
   match: 'return fmt.Errorf("bad reply: %s", string(body))'
   look: what the text can contain, and who reads the log
   breach: tokens or personal data reach the log
@@ -106,6 +114,10 @@ errors/P9/one-text-shown-to-user-operator:
   - files: code python
     when: '[''"](error|message|detail|msg)[''"]: (f[''"].*\{(str\()?|str\()(e|ex|exc|err|error)\b'
     match: '"error": f"Import failed: {str(e)}",'
+  - files: code
+    when: '(?i)(render|flash|redirect|respon|toast|alert|notif|snack|\.send\w*\(|\.string\(|messages\.|status).*(\b(e|ex|err|error|exc)\??\.(message|error\(\)|to_string\(\)|getmessage)|\bstr\((e|err|exc)\))'
+    except: '(?i)log|console|Errorf|throw|includes'
+    match: 'flash[:alert] = e.message'
 
 errors/P3/retryability-decided-from-text-of-drivers:
   files: code
@@ -118,7 +130,7 @@ errors/P3/retryability-decided-from-text-of-drivers:
 
 errors/P4/chain-in-each-phrase-begins:
   files: [code go, code rust]
-  when: 'Errorf\("(failed|unable|could not|cannot) .*%w|\.(with_)?context\((\|\| )?(format!\()?"[Ff]ailed to|errors\.Wrap\w*\(\w+, "(failed|unable|could not)'
+  when: 'Errorf\("(failed|unable|could not|cannot) .*%w|\.(with_)?context\((\|\| )?(format!\()?"[Ff]ailed to|errors\.Wrap\w*\(\w+, "(failed|unable|could not)|Errorf\(["`]([\w.]+: )?(failed|unable|error) '
   least: 2
   common: true
   match: 'return fmt.Errorf("failed to read: %w", err)'
@@ -127,17 +139,22 @@ errors/P4/chain-in-each-phrase-begins:
   fine: only one layer does
 
 errors/P5/users-typing-error-logged-at-level:
-  files: 'code !**/scripts/**'
-  when: '(?i)\b(log|logger|slog|tracing|logging)\w*(\.|::)error!?\(.*(denied|without (access|permission)|not allowed|invalid|not found|validation|bad request|unauthori[sz]ed|wrong password|required|missing (param|field|header))|(?i:\b(s?log|logger)\.error\(.*(unable|failed) to (parse|decode) (the )?(request|form|body))'
-  match: logger.error("Invalid email address")
-  look: who can cause this message
-  breach: any user can, so nobody reads the errors any more
-  fine: it means that the program has a mistake
+  - files: 'code !**/scripts/**'
+    when: '(?i)\b(log|logger|slog|tracing|logging)\w*(\.|::)error!?\(.*(denied|without (access|permission)|not allowed|invalid|not found|validation|bad request|unauthori[sz]ed|wrong password|required|missing (param|field|header))|(?i:\b(s?log|logger)\.error\(.*(unable|failed) to (parse|decode) (the )?(request|form|body))'
+    match: logger.error("Invalid email address")
+    look: who can cause this message
+    breach: any user can, so nobody reads the errors any more
+    fine: it means that the program has a mistake
+  - files: code
+    when: '(?i)\b\w*(log\w*|console)(\.|::)(error|exception)|\berror!\('
+    then: '\A(.*\n)?.*(?i:\b4(0[0134]|22)\b|bad_?request|unauthorized|forbidden|unprocessable)'
+    match: "log.Error(err)\nreturn c.Status(400)"
 
 errors/P8/substitute-answer-only-log-knows:
   - files: code
     when: *handler
-    then: '\A(\S*(?i:log|console)\S*[( ].*\n)?(return )?(null|nil|undefined|\[\]|\{\}|0|[''"]{2}|\w*(?i:default|fallback)\w*);?\n'
+    then: '\A(\S*(?i:log|console|warn|error)\S*[( ].*\n)?(return )?(null|nil|None|undefined|\[\]|\{\}|0|[''"]{2}|\w*(?i:default|fallback)\w*);?\n'
+    unless: 'new URL\('
     match: "} catch {\n  return [];"
     look: what callers and users see after a failure
     breach: an empty answer looks like a real one
@@ -150,6 +167,10 @@ errors/P8/substitute-answer-only-log-knows:
     when: 'err != nil \{$'
     then: '\A(\S*[lL]og\w*[.(].*\n)?return (nil|""|0|nil, nil|\w*[dD]efault\w*)\n'
     match: "if err != nil {\n  return \"\""
+  - files: code rust
+    when: '(\.await|parse(::<\w+>)?\(\)|from_str\(.*\)|read\w*\(.*\))\.(unwrap_or|ok\(\)[^;])'
+    outside: 'mod \w*tests?\b|fn test_'
+    match: 'let n = count(db).await.unwrap_or(0);'
 
 errors/P4/batch-reduced-to-its-first-failure:
   - files: code !migration

@@ -101,6 +101,15 @@ frontend/P9/secret-in-bundle:
   breach: everybody who opens the page can use it
   fine: the key is public by design
 
+frontend/P5/ceiling-raised-by-change-broke-it:
+  files: '**/{*.config.*,angular.json,.size-limit*}'
+  when: 'chunkSizeWarningLimit|maxAssetSize|maxEntrypointSize|maximumError'
+  renewed: true
+  match: 'chunkSizeWarningLimit: 900,'
+  look: why the bundle has grown
+  breach: the limit was raised only to silence the warning
+  fine: the change explains the new limit
+
 frontend/P3/date-formatted-in-zone-of-whoever:
   - files: javascript code
     when: '\.toLocale(Date|Time)String\(|Date\(.*\)\.toLocaleString\(|Intl\.DateTimeFormat\('

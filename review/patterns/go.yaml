@@ -153,9 +153,9 @@ go/P1/wanterr-true-satisfied-by-any-failure:
 
 go/P7/message-expected-true-got-false:
   files: tests go
-  when: '^\s*if .*([!=]= [^n]|Contains\(|Equal\()'
-  except: '== 0'
-  then: '\At\.(Error|Fatal)f?\(["`][^%\n]*["`]\)\n'
+  when: '^\s*if .*\{$'
+  except: '== 0|[!=]= nil|!ok\b'
+  then: '\At\.(Error|Fatal)f?\(["`][^%,\n]*["`]\)\n'
   match: "if len(got) != 2 {\n  t.Fatal(\"wrong number\")"
   not: "if len(got) != 2 {\n  t.Fatalf(\"got %v\", got)"
   look: the output of this test when it fails

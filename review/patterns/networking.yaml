@@ -49,7 +49,7 @@ networking/P1/infinite-timeout:
     breach: a server that never answers blocks the task forever
     fine: the client has a timeout
   - files: javascript code
-    when: '\b(await |return )(fetch|axios\.(get|post|put|patch|delete|request)|axios)\('
+    when: '\b(await |return )(fetch|axios\.(get|post|put|patch|delete|request)|axios)\(|^\s*fetch\(|= fetch\('
     unless: '(?i)timeout|signal|abort'
     match: 'const res = await fetch(url)'
     look: the default limits of the client

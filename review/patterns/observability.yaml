@@ -26,7 +26,7 @@ observability/P6/label-explosion:
 
 observability/P9/secret-in-log:
   files: code
-  when: '(?i)\b(console\.(log|info|debug|error|warn)|log(ger|ging)?\.(info|debug|error|warn(ing)?|printf|println|infof|debugf)|slog\.\w+)\(.*(\breq(uest)?\.(body|headers|data|POST)\b|[ ,(](user|session|token|password|credentials)\)|JSON\.stringify\((user|session|req|body)\b)'
+  when: '(?i)\b(console\.(log|info|debug|error|warn)|log(ger|ging)?\.(info|debug|error|warn(ing)?|printf|println|infof|debugf)|slog\.\w+)\(.*(\breq(uest)?\.(body|headers|data|POST)\b|[ ,(](user|session|token|password|credentials)\)|JSON\.stringify\((user|session|req|body)\b)|(?i:(log\w*|console)\.\w+[( ].*(\.email\b|\bpayload\)|\bparams\.inspect))'
   match: [console.log(req.body), 'logger.info("login", user)']
   look: all fields of the object
   breach: a password, a token, or personal data reaches the log

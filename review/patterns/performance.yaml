@@ -8,13 +8,16 @@ performance/P3/all-columns-fetched-where-two-are:
   fine: it needs all of them
 
 performance/P4/rows-shipped-to-application-to-be:
-  files: code
-  when: '(findMany|findAll|find|\.all|objects\.all)\(.*\)\)?\.(filter|select|reduce)\(|\.all\.select|for \w+ in \w+\.objects\.all\(\) if'
-  except: 'objects\.all\(\)\.filter'
-  match: '(await User.findAll()).filter((u) => u.on)'
-  look: the number of rows before and after the filter
-  breach: most of them are thrown away
-  fine: the list is short, or the database can't express the filter
+  - files: code
+    when: '(findMany|findAll|find|\.all|objects\.all)\(.*\)\)?\.(filter|select|reduce)\(|\.all\.select|for \w+ in \w+\.objects\.all\(\) if'
+    except: 'objects\.all\(\)\.filter'
+    match: '(await User.findAll()).filter((u) => u.on)'
+    look: the number of rows before and after the filter
+    breach: most of them are thrown away
+    fine: the list is short, or the database can't express the filter
+  - files: code
+    when: '\.(all|to_a)\.(select|reject|find|count|sum)\b|len\(.*\.(all|filter)\(.*\)\)|\.findAll\(\)\.stream\(\)'
+    match: len(Order.objects.all())
 
 performance/P5/one-commit-per-imported-row:
   files: code !python

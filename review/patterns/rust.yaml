@@ -13,7 +13,7 @@ rust/P2/wildcard-arm-on-enum-of-same:
   when: '^\s*match .*\{$|= match .*\{$'
   contains: '^\s*_ => '
   except: 'KeyCode|ErrorKind|Value::|StatusCode|panic!'
-  outside: &rusttest 'mod tests?\b|fn test_'
+  outside: &rusttest 'mod \w*tests?\b|fn test_'
   then: '\A[A-Z]\w*::[A-Z]'
   match: "match state {\n  State::Open => 1,\n  _ => 0,"
   look: the type of the value

@@ -161,7 +161,7 @@ security/P2/column-name-or-sort-direction-copied:
 
 security/P2/request-body-copied-into-database-object:
   files: code
-  when: '\.(create|update|insert|assign|updateOne|findByIdAndUpdate)\(.*\breq(uest)?\.body\b|new \w+\(req\.body\)|data: (req\.body|body|input|parsed\.data)\s*[,}]|\.permit!|objects\.create\(\*\*request|\.\.\.(req\.body)\b|setattr\(\w+, \w+, \w+\)'
+  when: '\.(create|update|insert|assign|updateOne|findByIdAndUpdate)\(.*\breq(uest)?\.body\b|new \w+\(req\.body\)|data: (req\.body|body|input|parsed\.data)\s*[,}]|\.permit!|objects\.create\(\*\*request|\.\.\.(req\.body)\b|setattr\(\w+, \w+, \w+\)|assign_attributes\(params|\$request->all\(\)'
   match: [await User.create(req.body), 'data: req.body,']
   look: the columns that a user must not set, such as role or owner
   breach: the request can set them

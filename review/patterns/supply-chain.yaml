@@ -115,6 +115,17 @@ supply-chain/P1/mutable-tag:
     when: '[@:]latest\b|releases/latest|version: [''"]?latest|^\s*image: \S+$|runs-on: \S+-latest|raw\.githubusercontent\S*/(main|master)/'
     except: '@sha256|tags?\b| -t |\$\{'
     match: go install example.com/tool@latest
+  - files: [tests, '**/{values,config,action,.gitlab-ci}.{yml,yaml}', manifest]
+    when: '(?i:\b(image|tag)\w*(: &str)? ?[:=] ?)[''"]?([\w./-]+:)?(latest|v?\d+\.\d)|Container(<>)?\([''"][\w./-]+:|\bbranch ?[:=] ?[''"]|git\+https|: "github:'
+    except: '@sha256|[0-9a-f]{40}|assert|expect'
+    near: '(?i)container|docker|image|git'
+    renewed: true
+    match: 'image: postgres:17.2'
+  - files: compose
+    when: '^\s*image: \S+$'
+    except: '@sha256'
+    renewed: true
+    match: 'image: redis:7'
 
 supply-chain/P9/registry-fallback:
   files: [workflow, image, manifest, '**/{pip.conf,.npmrc}']

@@ -1,6 +1,6 @@
 testing/P1/test-named-after-method-or-ticket:
   files: tests
-  when: '\b(it|test)\([''"`](works|should work|basic|test ?\d*|simple|default|ok|renders?|happy path|\w+(\(\))?)[''"`],|def test_(\d+|issue_?\d+|bug_?\d+|basic|simple|works?|it|get|post|put|patch|delete|create|update|list|index|init|str|repr|save|run|main|default)\(|func Test(Issue|Bug)_?\d+|void test([A-Z][a-z]+)?\(\)|fn test_[a-z]+\(\)|def test_[a-z]+\(|func Test[A-Z][a-z]+([A-Z][a-z]+)?\(|(def test|fn test|func Test)\w*(?i:issue|bug|gh)_?\d+'
+  when: '\b(it|test)\([''"`](works|should work|basic|test ?\d*|simple|default|ok|renders?|happy path|\w+(\(\))?)[''"`],|def test_(\d+|issue_?\d+|bug_?\d+|basic|simple|works?|it|get|post|put|patch|delete|create|update|list|index|init|str|repr|save|run|main|default)\(|func Test(Issue|Bug)_?\d+|void test([A-Z][a-z]+)?\(\)|fn test_[a-z]+\(\)|def test_[a-z]+\(|func Test[A-Z][a-z]+([A-Z][a-z]+)?\(|(def test|fn test|func Test)\w*(?i:issue|bug|gh)_?\d+|^func Test[A-Z][A-Za-z]*_[A-Z]?[a-z]+\('
   except: 't\.Run\(|RunSpecs|TestMain'
   match: ['it("works", () => {', 'def test_issue_123(self):']
   not: ['it("rejects an empty name", () => {', 'it("doesn''t ask if the list is empty", () => {']
@@ -37,7 +37,7 @@ testing/P3/call-to-system-clock-in-code:
     fine: the code doesn't compare the date with today
   - files: rust code
     when: 'Utc::now\(\)|now_utc\(\)|SystemTime::now\(\)'
-    inside: 'mod tests?\b|fn test_'
+    inside: 'mod \w*tests?\b|fn test_'
     match: "mod tests {\n  let t = Utc::now();"
 
 testing/P3/random-data-without-reported-seed:
@@ -141,7 +141,7 @@ testing/P2/assertion-free:
 testing/P1/branches-or-loops-with-conditions-inside:
   - files: [tests !go, rust]
     when: '^\s+(if|for|while|unless|else)\b|\.forEach\(|\.each(_\w+)? do|^\s+foreach '
-    contains: '^\s*(await )?([eE]xpect[.( ]|(self\.|\$this->)?[aA]ssert|require\.|t\.(Error|Fatal))'
+    contains: &assertion '^\s*(await )?([eE]xpect[.( ]|(self\.|\$this->)?[aA]ssert|require\.|t\.(Error|Fatal))'
     inside: *test
     match:
       - "it(\"has items\", () => {\n  if (items.length) {\n    expect(items[0]).toBe(1)"
@@ -160,6 +160,12 @@ testing/P1/branches-or-loops-with-conditions-inside:
     inside: *test
     then: '\Aif .*\{\n(\w+( = |\+\+)|continue|assert|require|Expect)'
     match: "func TestA(t *testing.T) {\n  for _, r := range rows {\n    if r.ID == 1 {\n      found = true"
+  - files: tests go
+    when: '^\s+if runtime\.GOOS|^\s+\} else \{$'
+    contains: *assertion
+    except: 't\.Skip'
+    inside: *test
+    match: "func TestA(t *testing.T) {\n  } else {\n    require.NoError(t, err)"
 
 testing/P2/boundary-tested-from-one-side:
   files: [tests, rust]
@@ -217,13 +223,23 @@ testing/P8/message-of-failure-without-input:
     same: [go/P7/message-expected-true-got-false]
 
 testing/P9/refactoring-turns-tests-red-while-behaviour:
-  files: tests
-  when: '(\w|\))\._[a-z]\w*[(.]|\w\[[''"]_?\w+[''"]\]\(|\.send\(:\w|setAccessible\(true\)|\(\w+ as any\)\.\w+\('
-  except: '\bself\._|\bthis\._|cls\._|\._(meta|replace|asdict)'
-  match: [service._merge(orders), '(service as any).merge(orders)']
-  look: how users of this code reach the same behavior
-  breach: a renamed private member turns the test red
-  fine: there is no other way to reach it
+  - files: tests
+    when: '(\w|\))\._[a-z]\w*[(.]|\w\[[''"]_?\w+[''"]\]\(|\.send\(:\w|setAccessible\(true\)|\(\w+ as any\)\.\w+\(|instance_variable_[gs]et|patch(\.object)?\(.*[''".]_[a-z]\w*[''"]|any_instance'
+    except: '\bself\._|\bthis\._|cls\._|\._(meta|replace|asdict)'
+    match: [service._merge(orders), '(service as any).merge(orders)']
+    look: how users of this code reach the same behavior
+    breach: a renamed private member turns the test red
+    fine: there is no other way to reach it
+  - files: tests edited
+    with: code
+    when: '\bpatch\([''"]|\b(vi|jest)\.mock\('
+    least: 3
+    renewed: true
+    removed: true
+    match: '@patch("shop.orders.load")'
+    look: why these tests had to change
+    breach: they depend on the structure of the code, and its behavior is the same
+    fine: the behavior has changed
 
 testing/P3/flaky-retry:
   files: [tests, '**/{playwright,cypress,jest,vitest}.config.*', workflow]

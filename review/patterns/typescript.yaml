@@ -139,6 +139,10 @@ typescript/P1/unchecked-cast:
     look: who wrote this text, and with which version
     breach: old or broken data stops the page, or passes as the new type
     fine: this function wrote it
+  - files: typescript code
+    when: '(const|let) [^:=]+ = await \w+\.json\(\);?$'
+    unless: '[pP]arse\(|[sS]chema'
+    match: 'const user = await response.json()'
 
 typescript/P2/error-class-recognised-by-phrase:
   files: javascript code
@@ -211,6 +215,10 @@ typescript/P4/floating-promise:
     inside: 'useEffect\(|onMounted\(|onMount\('
     unless: catch
     match: "useEffect(() => {\n  loadUsers()"
+  - files: javascript code
+    when: '^\s*\.then\('
+    unless: '\.catch\(|await |return '
+    match: "load()\n  .then(show)"
 
 typescript/P5/listener-on-process-wide-signal-left:
   files: interface code
@@ -220,16 +228,6 @@ typescript/P5/listener-on-process-wide-signal-left:
   look: what removes the listener
   breach: nothing does, so each visit of the page adds another one
   fine: the code runs once per page
-
-typescript/P1/focus-or-visibility-asserted-in-simulated:
-  files: tests javascript
-  when: '\.(toBeVisible|toHaveFocus)\(\)'
-  unless: 'page\.|playwright|cy\.|locator'
-  common: true
-  match: expect(el).toBeVisible()
-  look: whether the test runs in a real browser
-  breach: a simulated DOM has no layout, so a hidden element passes
-  fine: it runs in a browser
 
 typescript/P1/element-found-by-class-name-although:
   files: tests javascript
@@ -251,7 +249,7 @@ typescript/P7/module-replaced-by-its-path:
 
 typescript/P3/partial-object-cast-to-full-type:
   files: tests typescript
-  when: '\bas unknown as \w|\}\)? as any\b|\} as [A-Z]\w+|\]\)? as any\b'
+  when: '\bas unknown as \w|\}\)? as any\b|\} as [A-Z]\w+|\]\)? as any\b|\bas (any|never)\b'
   match: ['const user = { id: 1 } as User', x as unknown as Request]
   not: '} as const'
   look: the type, and a builder that returns a complete value
