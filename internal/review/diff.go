@@ -18,7 +18,7 @@ const (
 	maxDiffLines = 100_000
 	maxDiffFiles = 3000
 	longestLine  = 1000 // bytes; longer lines are generated, so they are ignored
-	longestPath  = 300  // bytes; of a longer path, only the end decides the kind of file
+	longestPath  = 500  // bytes
 )
 
 // tooLarge returns the error for a diff that exceeds a limit.
@@ -85,6 +85,9 @@ func ReadDiff(r io.Reader) (*Diff, error) {
 	}
 	d := &Diff{}
 	for _, f := range files {
+		if max(len(f.OldName), len(f.NewName)) > longestPath {
+			return nil, tooLarge("has a path of more than %d bytes", longestPath)
+		}
 		d.add(f)
 	}
 	d.before.buildIndex()

@@ -147,6 +147,7 @@ func TestReadHostileDiff(t *testing.T) {
 		"binary":          {"\x00\x01\xff\n", "isn't a diff"},
 		"a broken hunk":   {"--- a/x\n+++ b/x\n@@ -1,5 +1,9 @@\n-a\n+b\n", "the diff is broken: line 4"},
 		"too many lines":  {strings.Repeat("\n", maxDiffLines+1), "100000 lines"},
+		"a long path":     {edit(strings.Repeat("`", longestPath+1), "+x\n"), "has a path of more than"},
 		"too many files":  {strings.Repeat(edit("a.ts", "+x\n"), maxDiffFiles+1), "more than 3000 files"},
 		"an endless line": {endless, "larger than 4 MiB"},
 	} {
