@@ -1,9 +1,9 @@
 accessibility/P1/heading-level-chosen-for-its-size:
   files: interface code
-  when: '<h[56]\b'
-  unless: '<h4'
+  when: '<h[456]\b'
+  unless: '<h3'
   match: '<h5>Filters</h5>'
-  not: "<h4>A</h4>\n<h5>B</h5>"
+  not: "<h3>A</h3>\n<h4>B</h4>"
   look: the headings of the whole page
   breach: a level is missing between two of them
   fine: another component contains it
@@ -169,15 +169,26 @@ accessibility/P2/positive-tabindex:
   fine: the order is that of the page
 
 accessibility/P7/placeholder-label:
-  files: interface code
-  when: '<(input|Input|textarea|Textarea|TextField|TextInput)\b'
-  contains: 'placeholder='
-  except: 'aria-label|label=|type="(hidden|submit)"'
-  unless: '(?i)<label|FormLabel|aria-label|<FormField'
-  match: '<input type="text" placeholder="Name">'
-  look: the field after somebody has typed a letter
-  breach: its name is gone
-  fine: a label stays
+  - files: interface code
+    when: '<(input|Input|textarea|Textarea|TextField|TextInput)\b'
+    contains: 'placeholder='
+    except: 'aria-label|label=|type="(hidden|submit)"'
+    unless: '(?i)<label|FormLabel|aria-label|<FormField'
+    match: '<input type="text" placeholder="Name">'
+    look: the field after somebody has typed a letter
+    breach: its name is gone
+    fine: a label stays
+  - files: interface code
+    when: '<(input|Input|textarea|select)\b'
+    contains: '[vV]alue=|v-model'
+    except: '(?i)\bid=|hidden|submit|\{\.\.\.|label|"file"'
+    outside: '(?i)label|field|form-?(item|control|group)'
+    unless: '(?i)<\w*label'
+    match: '<input value={name} />'
+    not: '<input aria-label="Name" value={name} />'
+    look: the name that a screen reader announces for this field
+    breach: the field has no label
+    fine: a label or aria-label names it
 
 accessibility/P2/reordering-by-drag:
   files: interface

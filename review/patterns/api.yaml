@@ -136,13 +136,21 @@ api/P7/put-is-accepted-without-precondition:
   fine: a version or an ETag is compared in the write
 
 api/P8/429-without-retry-after-or-limit-appears:
-  files: code
-  when: '([sS]tatus|code|json|Error|Exception|Response|send).*(\b429\b|TOO_MANY_REQUESTS|StatusTooManyRequests)'
-  unless: '(?i)retry-?after'
-  match: return res.status(429).end()
-  look: the headers of the reply, and the documentation
-  breach: clients can't know when to return
-  fine: Retry-After says when, and the limit is documented
+  - files: code
+    when: '([sS]tatus|code|json|Error|Exception|Response|send).*(\b429\b|TOO_MANY_REQUESTS|StatusTooManyRequests)'
+    unless: '(?i)retry-?after'
+    match: return res.status(429).end()
+    look: the headers of the reply, and the documentation
+    breach: clients can't know when to return
+    fine: Retry-After says when, and the limit is documented
+  - files: 'code **/{api,server,controllers,handlers,routes}/**'
+    without: docs
+    when: '^\s*(pub |export )?(const )?(MAX_|max[A-Z])\w*(: \w+)? = \d'
+    except: '(?i)retr|attempt|concurr|age\b|depth'
+    match: 'const MAX_TAGS = 50'
+    look: the documentation for callers
+    breach: callers learn about the limit only when they exceed it
+    fine: the limit is internal, or it is published
 
 api/P3/field-errors-reported-one-at-time:
   files: code

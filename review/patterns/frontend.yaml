@@ -225,6 +225,10 @@ frontend/P6/failure-shown-without-saying-kind:
     except: '\b(e|err|error)[.)?,]'
     inside: '\bcatch\b|onError'
     match: "} catch {\n  toast.error(t(\"failed\"))"
+  - files: interface code
+    when: '(?i)something went wrong|error (has )?occurred|unexpected error|failed to load'
+    except: 'console|log|throw|\.message'
+    match: '<p>Something went wrong</p>'
 
 frontend/P7/background-tabs-poll-and-repeat:
   files: interface code

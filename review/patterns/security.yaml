@@ -24,6 +24,10 @@ security/P2/sql-shell-or-html-put-together:
     look: where each part of the statement comes from
     breach: a request can change the statement
     fine: the parts are constants or an allow-list, and values are parameters
+  - files: code !interface
+    when: '(format!\(|Sprintf\(|\bf)[''"`]<[a-z].*(\{\w+|%[sv])|"<[a-z].*#\{'
+    unless: '(?i)escape|sanitize'
+    match: 'page = f"<p>{name}</p>"'
 
 security/P3/wildcard-grant-in-policy-with-remark:
   files: [terraform, '**/*.{json,yml,yaml,tf}']
@@ -146,6 +150,7 @@ security/P7/insecureskipverify-verifyfalse-or-curl-k-outside:
 security/P2/deny-list-filter:
   files: code
   when: '\.(replace|replaceAll|includes|contains|gsub|Contains|ReplaceAll|Replace)\(.{0,30}(<script|\.\.[/''"\\]|javascript:|DROP )|strings\.(Contains|ReplaceAll)\(\w+, "(\.\.|<)'
+  except: assert
   match: 'name = name.replace("../", "")'
   look: other spellings of the same attack
   breach: one of them passes
@@ -209,7 +214,7 @@ security/P5/archive-extracted-without-bound-on-written:
     breach: no maximum is compared while reading, or the maximum is off by default
     fine: the number of decompressed bytes and entries is limited
   - files: code
-    when: '\b(archive|tar|zip)\w*\.(entries|infolist|getmembers|getNextEntry|unpack)\(|\bZipFile\(|tarfile\.open\(|Zip::File\.open'
+    when: '\b(archive|tar|zip)\w*\.(entries|infolist|getmembers|getNextEntry|unpack)\(|\bZipFile\(|tarfile\.open\(|Zip::File\.open|(?i:uncompressed_?size|\b(unzip|gunzip|decompress|extract_?(zip|tar|archive))\w*\()'
     except: '[''"][wa][''":]'
     match: 'for member in tar.getmembers():'
 
