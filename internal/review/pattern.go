@@ -67,6 +67,7 @@ type PatternFault struct {
 // Limits on patterns. The work of a match is the length of the text times the size of the expression.
 const (
 	maxPatternFiles = 100
+	maxFaults       = 100
 	maxPatternFile  = 1 << 17   // bytes
 	maxExpression   = 10000     // nodes
 	compileWork     = 40        // per node
@@ -102,6 +103,9 @@ func loadPatterns(c *corpus.Corpus, items []*Item, read func(*source.File) *patt
 		}
 		for _, id := range slices.Sorted(maps.Keys(s.patterns)) {
 			for _, p := range s.patterns[id] {
+				if len(faults) >= maxFaults {
+					return out, faults
+				}
 				if err := cmp.Or(p.fault, p.connect(id, byID)); err != nil {
 					faults = append(faults, &PatternFault{file, keySpan(file, id), err})
 					continue
@@ -200,6 +204,9 @@ func (p *Pattern) connect(id string, items map[string]*Item) error {
 // checkFields reports a missing field or an unknown kind of file.
 func (p *Pattern) checkFields() error {
 	for _, text := range append([]string{p.With, p.Without}, p.Files...) {
+		if len(text) > longestPath {
+			return fmt.Errorf("%q is longer than %d bytes: split it into a list", shorten(text), longestPath)
+		}
 		for word := range strings.FieldsSeq(text) {
 			if !isKnownKind(word) {
 				return &UnknownError{What: "kind of file", Name: word, Candidates: append(slices.Sorted(maps.Keys(kinds())), codeFiles)}
