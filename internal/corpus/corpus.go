@@ -286,6 +286,8 @@ type Violation struct {
 	Document *Document
 	// Span is the line of the row.
 	Span source.Span
+	// Anchor is the anchor of the heading above the table, or "".
+	Anchor string
 	// Text is the first cell, and Code are the code spans in it.
 	Text string
 	Code []parse.Range

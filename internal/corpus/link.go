@@ -321,6 +321,9 @@ func (d *Document) StatedViolations() []*Violation {
 
 func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 	v := &Violation{Document: d, Span: row.Span, Text: t.Text(row, "Violation"), ViolationRow: &ViolationRow{Row: row, Breach: t.Cell(row, "Principle")}}
+	if t.Section != nil {
+		v.Anchor = strings.Clone(t.Section.Anchor)
+	}
 	prose := row.Cells[0].Prose
 	trimmed := strings.Index(prose.Text, v.Text)
 	for _, code := range prose.Code() {

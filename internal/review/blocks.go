@@ -3,7 +3,6 @@ package review
 import (
 	"fmt"
 	"slices"
-	"sort"
 	"strings"
 
 	"atelier/internal/corpus"
@@ -65,12 +64,8 @@ func violationTables(d *corpus.Domain) map[*corpus.Principle]string {
 		for _, v := range doc.StatedViolations() {
 			primary, _ := v.Breaches()
 			for _, p := range primary {
-				if links[p] != "" {
-					continue
-				}
-				links[p] = destination(doc.Path)
-				if n := sort.Search(len(doc.Sections), func(n int) bool { return doc.Sections[n].Span.Start > v.Span.Start }); n > 0 {
-					links[p] += "#" + doc.Sections[n-1].Anchor
+				if links[p] == "" {
+					links[p] = strings.TrimSuffix(destination(doc.Path)+"#"+v.Anchor, "#")
 				}
 			}
 		}
