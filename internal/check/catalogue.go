@@ -4,75 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"atelier/internal/config"
 	"atelier/internal/corpus"
-	"atelier/internal/diag"
 )
-
-// Sections are the headings every rule page has, in this order; Fix only where
-// the rule has one.
-var Sections = []string{"What it flags", "Why", "Example", "Use instead"}
-
-// Validate checks a catalogue of rules: names in order and by convention, each
-// with a summary, a severity, a function, and a page that has the sections.
-func Validate(rules []*Rule) error {
-	var faults []error
-	fault := func(r *Rule, format string, args ...any) {
-		faults = append(faults, fmt.Errorf("rule %s: %s", r.Name, fmt.Sprintf(format, args...)))
-	}
-	if !slices.IsSortedFunc(rules, func(a, b *Rule) int { return strings.Compare(a.Name, b.Name) }) {
-		faults = append(faults, errors.New("the rules are not sorted by name"))
-	}
-	seen := map[string]bool{}
-	for _, r := range rules {
-		if seen[r.Name] {
-			fault(r, "is listed twice")
-		}
-		seen[r.Name] = true
-		if !validName(r.Name) {
-			fault(r, "the name is not group/what-it-flags in lower-case words")
-		}
-		if r.Severity == diag.Off {
-			fault(r, "has no severity")
-		}
-		if r.Summary == "" || strings.HasSuffix(r.Summary, ".") {
-			fault(r, "needs a summary without a full stop")
-		}
-		if r.Run == nil && r.Part == nil {
-			fault(r, "has no function")
-		}
-		if !strings.HasPrefix(r.Page, "# "+r.Name+"\n") {
-			fault(r, "has no page that starts with its name")
-			continue
-		}
-		at := 0
-		for _, section := range Sections {
-			i := strings.Index(r.Page[at:], "\n## "+section+"\n")
-			if i < 0 {
-				fault(r, "the page lacks the section “%s”, or has it out of order", section)
-				break
-			}
-			at += i
-		}
-	}
-	return errors.Join(faults...)
-}
-
-func validName(name string) bool {
-	group, what, ok := strings.Cut(name, "/")
-	if !ok || group == "" || what == "" {
-		return false
-	}
-	for _, r := range name {
-		if !(r >= 'a' && r <= 'z' || r >= '0' && r <= '9' || r == '-' || r == '/') {
-			return false
-		}
-	}
-	return strings.Count(name, "/") == 1
-}
 
 // Select returns the rules that names or groups choose, or all rules if none is given.
 // An unknown name is an error that offers the nearest one. An old name means the

@@ -109,7 +109,7 @@ func sarif(w io.Writer, f *Findings, o Options) error {
 
 // flags returns the "What it flags" section of a rule's page as one paragraph.
 func flags(r *check.Rule) string {
-	_, rest, _ := strings.Cut(r.Page, "\n## "+check.Sections[0]+"\n")
+	_, rest, _ := strings.Cut(r.Page, "\n## What it flags\n")
 	text, _, _ := strings.Cut(rest, "\n## ")
 	return cmp.Or(source.OneLine(text), r.Summary)
 }

@@ -1,15 +1,32 @@
 package rules_test
 
 import (
+	"regexp"
+	"strings"
 	"testing"
 
-	"atelier/internal/check"
 	"atelier/internal/check/rules"
+	"atelier/internal/diag"
 )
 
 func TestCatalogue(t *testing.T) {
-	if err := check.Validate(rules.All()); err != nil {
-		t.Error(err)
+	name := regexp.MustCompile(`^[a-z0-9-]+/[a-z0-9-]+$`)
+	sections := regexp.MustCompile(`(?s)\n## What it flags\n.*\n## Why\n.*\n## Example\n.*\n## Use instead\n`)
+	all := rules.All()
+	for i, r := range all {
+		for need, ok := range map[string]bool{
+			"a name of the form group/what-it-flags":                    name.MatchString(r.Name),
+			"a unique name, in sorted order":                            i == 0 || all[i-1].Name < r.Name,
+			"a severity":                                                r.Severity != diag.Off,
+			"a summary without a period":                                r.Summary != "" && !strings.HasSuffix(r.Summary, "."),
+			"a function":                                                r.Run != nil || r.Part != nil,
+			"a page that starts with its name":                          strings.HasPrefix(r.Page, "# "+r.Name+"\n"),
+			"the sections What it flags, Why, Example, and Use instead": sections.MatchString(r.Page),
+		} {
+			if !ok {
+				t.Errorf("%s needs %s", r.Name, need)
+			}
+		}
 	}
 }
 
