@@ -203,7 +203,7 @@ func (t *Addresses) reserve(c *Corpus) {
 		t.claim(MarkdownTwin(page), what+", as Markdown")
 	}
 	for _, d := range c.Domains {
-		t.claim(d.PrintPage(), "all documents of the domain on one page")
+		t.claim(d.PrintPage(), "the domain's print page")
 		for _, p := range d.Principles {
 			withTwin(p.Page(), "the page of "+p.Name())
 		}

@@ -77,7 +77,7 @@ func (t *tree) judgeAsset(cfg *config.Config, name string) string {
 	case ending == "":
 		return "files without an extension are never published"
 	case !slices.Contains(published, ending):
-		return fmt.Sprintf("the site copies no .%s files", ending)
+		return fmt.Sprintf(".%s files are never published", ending)
 	}
 	_, err := source.StatFile(t.fsys, name, MaxAssetSize)
 	if err == nil && ending == "svg" {

@@ -147,7 +147,7 @@ func (c *Corpus) indexOf(dir string) *Document {
 func (r *resolver) fileTarget(ref *Reference, name string) {
 	ref.Path, ref.Status = name, Resolved
 	if isDocument(name) {
-		ref.Withheld = cmp.Or(unread(r.c.Config, name), "it belongs to no collection")
+		ref.Withheld = cmp.Or(unread(r.c.Config, name), "it isn't in any collection")
 	} else {
 		ref.Withheld = r.c.tree.unpublished(r.c.Config, name)
 	}

@@ -157,7 +157,7 @@ var Schemas = []*Schema{
 		In: FirstPrinciples, Required: FirstPrinciples, PerPrinciple: FirstPrinciples, Sorted: true, Content: true, Heading: "trace",
 		Columns: []Column{
 			{Name: "P-rule", Type: OwnPrinciple, Required: true, Filled: true, Unique: true, Rule: "trace/unknown-principle", Help: "start the row with a principle of the domain"},
-			{Name: "Core", Also: []string{"cores"}, Type: CorePrinciples, Required: true, Filled: true, Rule: "trace/no-core", Help: "write the core principles, the most important one first, for example “C1, C5”"},
+			{Name: "Core", Also: []string{"cores"}, Type: CorePrinciples, Required: true, Filled: true, Rule: "trace/no-core", Help: "list the core principles with the most important one first, for example “C1, C5”"},
 			{Name: "Why", Also: []string{"reason"}, Filled: true, Rule: "trace/no-reason", Help: "explain why the principle is based on its core principles"},
 		},
 		Rules: map[string]string{MissingColumn: "trace/no-core"},
@@ -167,16 +167,16 @@ var Schemas = []*Schema{
 		In: FirstPrinciples | Derived, Required: FirstPrinciples | Derived, PerPrinciple: FirstPrinciples, Heading: "violat",
 		Columns: []Column{
 			{Name: "Violation", Required: true, Filled: true, Unique: true, Rule: "violation/empty", Help: "describe what a reviewer would see, for example “a job that can't run twice”"},
-			{Name: "Principle", Also: []string{"principles", "principle breached", "principles breached"}, Type: Breached, Required: true, Filled: true, Rule: "violation/no-principle", Help: "write the principle, for example “P4 Title”"},
+			{Name: "Principle", Also: []string{"principles", "principle breached", "principles breached"}, Type: Breached, Required: true, Filled: true, Rule: "violation/no-principle", Help: "name the principle, for example “P4 Title”"},
 		},
 		Rules: map[string]string{MissingColumn: "violation/no-principle", DuplicateRow: "violation/duplicate", MissingRow: "violation/uncovered-principle"},
 	},
 	{
 		Name: "manifest", Title: "table of documents", In: InManifest, Content: true,
 		Columns: []Column{
-			{Name: "Path", Type: ListedDocument, Required: true, Filled: true, Unique: true, Rule: "manifest/missing-document", Help: "write the path of a document, or remove the row"},
+			{Name: "Path", Type: ListedDocument, Required: true, Filled: true, Unique: true, Rule: "manifest/missing-document", Help: "enter the path of an existing document, or remove the row"},
 			{Name: "Title"},
-			{Name: "Since", Type: Phase, Filled: true, Rule: "manifest/malformed-since", Help: "write the milestone and the phase, for example “v0.4 P2”, or “–” without a phase"},
+			{Name: "Since", Type: Phase, Filled: true, Rule: "manifest/malformed-since", Help: "use a milestone and a phase, such as “v0.4 P2”, or “–” if there is no phase"},
 			{Name: "Status", Type: Words, Words: []string{"complete", "planned"}},
 		},
 		Rules: map[string]string{MissingTable: "manifest/unread-column", MissingColumn: "manifest/unread-column"},
@@ -190,11 +190,11 @@ var Schemas = []*Schema{
 	register(Requirements, "Requirement", "summary"),
 	register(Ideas, "Idea"),
 	{
-		Name: string(antiPatterns), Title: "register of anti-patterns", Role: InRegister, In: OutsideDomains,
+		Name: string(antiPatterns), Title: "anti-pattern register", Role: InRegister, In: OutsideDomains,
 		Columns: []Column{
-			{Name: "Anti-pattern", Type: AntiPatternID, Required: true, Filled: true, Unique: true, Rule: "anti-pattern/malformed", Help: "write the domain, a hyphen, and a name, for example “messaging-unbounded-retry”"},
-			{Name: "Breaches", Type: QualifiedPrinciples, Required: true, Filled: true, Rule: "anti-pattern/malformed", Help: "write the domain and the principle, for example “messaging P5”"},
-			{Name: "Compounds", Type: QualifiedPrinciples, Rule: "anti-pattern/malformed", Help: "write the domain and the principle, for example “messaging P5”"},
+			{Name: "Anti-pattern", Type: AntiPatternID, Required: true, Filled: true, Unique: true, Rule: "anti-pattern/malformed", Help: "use the domain, a hyphen, and a name, for example “messaging-unbounded-retry”"},
+			{Name: "Breaches", Type: QualifiedPrinciples, Required: true, Filled: true, Rule: "anti-pattern/malformed", Help: "name the domain and the principle, for example “messaging P5”"},
+			{Name: "Compounds", Type: QualifiedPrinciples, Rule: "anti-pattern/malformed", Help: "name the domain and the principle, for example “messaging P5”"},
 			{Name: "Document", Type: DocumentReference, Required: true, Filled: true, Rule: "anti-pattern/malformed", Help: "name the document that explains the anti-pattern, for example “domains/messaging/queues.md”"},
 			{Name: "Summary"},
 		},
@@ -216,7 +216,7 @@ func register(kind RegisterKind, head string, titles ...string) *Schema {
 			{Name: "Title", Also: titles},
 			{Name: "Status"},
 			{Name: "Since", Also: []string{"phase"}},
-			{Name: "Requires", Type: Words, Words: []string{"table", "fence"}, Rule: "register/unknown-duty", Help: "write “table” or “fence”, or leave the cell empty"},
+			{Name: "Requires", Type: Words, Words: []string{"table", "fence"}, Rule: "register/unknown-duty", Help: "use “table” or “fence”, or leave the cell empty"},
 		},
 		Rules: map[string]string{MissingTable: "register/unread-table", MissingColumn: "register/unread-table", DuplicateRow: "register/duplicate-id"},
 	}

@@ -313,10 +313,10 @@ func (d *Document) pairMarkers() {
 			open = m
 			seen[m.Name] = m
 		case open == nil:
-			fault(m, "an end marker without a begin marker", nil)
+			fault(m, "this end marker has no begin marker", nil)
 			return
 		case m.Name != "" && m.Name != open.Name:
-			fault(m, "the block “"+open.Name+"” ends here as “"+m.Name+"”", open)
+			fault(m, "the block “"+open.Name+"” is closed by an end marker for “"+m.Name+"”", open)
 			return
 		default:
 			d.Generated = append(d.Generated, &Generated{

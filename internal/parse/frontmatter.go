@@ -122,7 +122,7 @@ func (d *Document) readFrontMatter() int {
 	}
 	if err != nil {
 		at, message := yamlFault(err, block, d.File)
-		d.problem("markdown/front-matter", at, "the front matter does not parse: "+message, badYAML)
+		d.problem("markdown/front-matter", at, "the front matter isn't valid YAML: "+message, badYAML)
 		return body
 	}
 	if len(file.Docs) > 0 && file.Docs[0].Body != nil {
@@ -145,7 +145,7 @@ func (d *Document) readFrontMatter() int {
 	metaReader.Parser().Parse(text.NewReader([]byte(d.File.Text[:body])), parser.WithContext(pc))
 	values, err := meta.TryGet(pc)
 	if err != nil {
-		d.problem("markdown/front-matter", block, "the front matter does not parse: "+firstLine(err.Error()), badYAML)
+		d.problem("markdown/front-matter", block, "the front matter isn't valid YAML: "+firstLine(err.Error()), badYAML)
 		return body
 	}
 	d.Front.Values = values

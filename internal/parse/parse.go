@@ -26,14 +26,14 @@ func Bytes(path string, content []byte, prefixes ...string) *Document {
 	if at := source.Invalid(content); at >= 0 {
 		what := "is not UTF-8"
 		if content[at] == 0 {
-			what = "looks like a binary file (a NUL byte)"
+			what = "looks like a binary file"
 		}
 		file := source.NewFile(path, bytes.ToValidUTF8(content[:at:at], nil))
 		d := newDocument(source.NewFile(path, nil))
 		d.Problems = append(d.Problems, &diag.Diagnostic{
 			Rule: "source/invalid-utf8", Severity: diag.Error, File: file,
 			Span:    source.Span{Start: len(file.Text), End: len(file.Text)},
-			Message: fmt.Sprintf("the file %s: byte %d (0x%02x) cannot be text", what, at, content[at]),
+			Message: fmt.Sprintf("the file %s: byte %d is 0x%02x", what, at, content[at]),
 			Hint:    "save it as UTF-8, or rename it so that it does not end in .md",
 		})
 		return d

@@ -16,8 +16,7 @@ import (
 )
 
 // fixAll applies the safe fixes of all rules to a tree, as check --fix does, and
-// holds what must be true of the result: there is no fix left, and the form of the
-// files is kept. It gives the findings that the fixes bring to light.
+// checks that no fix is left and that each file keeps its form. It returns the new findings.
 func fixAll(t *testing.T, tree map[string][]byte, before []*diag.Diagnostic, rules []*check.Rule) (revealed string) {
 	t.Helper()
 	fixable := false
@@ -48,8 +47,8 @@ func fixAll(t *testing.T, tree map[string][]byte, before []*diag.Diagnostic, rul
 	return newFindings(check.Check(Load(t, tree, rules), rules, options).Diagnostics, fixed.Outcome.Diagnostics)
 }
 
-// keepsForm holds that a fix keeps the byte-order mark, the kind of line ends and
-// the lack of a last one.
+// keepsForm checks that a fix keeps the byte-order mark, the line endings, and a missing
+// final newline.
 func keepsForm(t *testing.T, name string, before, after []byte) {
 	t.Helper()
 	bom := []byte(source.BOM)

@@ -12,19 +12,18 @@
 //	-- fixed/domains/sample/extra.md --
 //	# Extra
 //
-// With "base" the case stands on the sound corpus of testdata/base.txtar, which
-// "replace" and "remove" change (strings are Go strings). A file that no text
-// file can hold is written as Go strings, repeated where a number stands before:
+// With "base", the case starts from the correct corpus in testdata/base.txtar, and changes
+// it with "replace" and "remove". Strings use Go syntax. Write a binary or very large file
+// as Go strings, each with an optional repeat count:
 //
 //	-- domains/sample/large.md (quoted) --
 //	"# Large\n\n" + 2000000 * "x"
 //
-// All safe fixes of all rules are applied to every case. What they bring to light
-// stands in "-- revealed --": findings that no error before had withheld, and that
-// could not be seen, such as those of a row that was no row.
+// The test applies all safe fixes to every case. "-- revealed --" lists the findings that
+// appear only after the fixes, for example in a row that wasn't read as a row before.
 //
-// The wanted findings are all errors and warnings of every rule, and the infos
-// of the case's own rule: a fault gives one finding and no cascade.
+// "-- want --" lists the errors and warnings of every rule, and the infos of the case's own
+// rule. This shows whether one mistake produces only one finding.
 // Findings of one group are listed one by one, though a user sees them as one.
 
 package rules
@@ -163,9 +162,8 @@ func files(a *txtar.Archive) map[string][]byte {
 	return out
 }
 
-// unquoted is the name and content of a file of an archive, that of a quoted one
-// as its strings give it. What does not parse stays as it is, and the case
-// fails by it.
+// unquoted returns the name and content of a file in an archive. It evaluates a quoted
+// file. Invalid strings stay unchanged, so the case fails.
 func unquoted(f txtar.File) (string, []byte) {
 	name, ok := strings.CutSuffix(f.Name, " (quoted)")
 	if !ok {

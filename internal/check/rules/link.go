@@ -176,7 +176,7 @@ func linkPageAddress(p *check.Pass) {
 		documents += part.documents
 	}
 	first := found[0]
-	message := fmt.Sprintf("“%s” is the address of “%s” on the site, so it doesn't work in the repository", first.written, first.to)
+	message := fmt.Sprintf("“%s” is the URL of “%s” on the site, so it doesn't work in the repository", first.written, first.to)
 	if links > 1 {
 		message += fmt.Sprintf("; this applies to %d links in %s", links, source.Count(documents, "document"))
 	}

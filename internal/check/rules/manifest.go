@@ -45,7 +45,7 @@ func titleSpan(d *corpus.Document) source.Span {
 // cellMarkdown formats a document's title for a table cell. It drops links, comments, and
 // tags, because they would mean something else in another file.
 func cellMarkdown(d *corpus.Document) string {
-	text := strings.Join(strings.Fields(d.File.Slice(d.TitleSpan)), " ")
+	text := source.OneLine(d.File.Slice(d.TitleSpan))
 	if strings.ContainsAny(text, "<[") || d.TitleSpan.Start < d.Front.Span.End {
 		return parse.Escape(d.Title)
 	}
