@@ -48,7 +48,7 @@ func neighbors(m *parse.Mention) (before, after string) {
 // "(P4 latency)", the noun is a remark about the principle.
 func namesOtherThing(m *parse.Mention) bool {
 	_, after := neighbors(m)
-	return otherThings[strings.TrimSuffix(after, "s")] && !m.InParentheses()
+	return otherThings[strings.TrimSuffix(after, "s")] && !strings.HasSuffix(m.Before(), "(")
 }
 
 // looksCited reports whether an undefined number in prose is meant as a citation. The number

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"regexp"
 	"slices"
 	"sort"
 	"strings"
@@ -125,9 +124,6 @@ func repeatedLabels(p *check.Pass, d *corpus.Document) {
 	}
 }
 
-// footnoteText matches a comment, a footnote's definition, or a reference to a footnote.
-var footnoteText = regexp.MustCompile(`(?s:<!--.*?(?:-->|\z))|(?m:^)(\[\^[^\s\[\]]+\]):|\[\^[^\s\[\]]+\]`)
-
 // unusedFootnotes searches the text, because the parser drops footnotes that aren't cited.
 func unusedFootnotes(p *check.Pass, d *corpus.Document) {
 	text := d.File.From(0)
@@ -135,18 +131,34 @@ func unusedFootnotes(p *check.Pass, d *corpus.Document) {
 	if !strings.Contains(text, "[^") || slices.ContainsFunc(d.LooseLinks, func(l corpus.LooseLink) bool { return l.Note }) {
 		return
 	}
-	matches, seen := footnoteText.FindAllStringSubmatchIndex(text, -1), map[string]bool{}
-	for _, at := range matches {
-		seen[strings.ToLower(text[at[0]:at[1]])] = true // a definition includes its colon
+	defined, cited := footnotes(text)
+	unused := source.Filter(defined, func(label source.Span) bool {
+		i := sort.Search(len(d.Fences), func(i int) bool { return d.Fences[i].Span.End > label.Start })
+		return !cited[strings.ToLower(d.File.Slice(label))] && (i == len(d.Fences) || !d.Fences[i].Span.Contains(label.Start))
+	})
+	for _, label := range unused[:min(len(unused), mostPlaces)] {
+		found := diag.At(d.File, label, d.File.Slice(label)).About(d.Path).InfoIf(!p.Corpus.HoldsDomains())
+		p.Report(found.Say("the footnote “%s” is never cited, so readers don't see it", found.Target).Help("cite the footnote in the text, or remove it"))
 	}
-	for _, at := range matches {
-		i := sort.Search(len(d.Fences), func(i int) bool { return d.Fences[i].Span.End > at[0] })
-		if at[2] < 0 || i < len(d.Fences) && d.Fences[i].Span.Contains(at[0]) {
-			continue
+}
+
+// footnotes returns the labels that are defined outside comments, and the cited labels in lowercase.
+func footnotes(text string) (defined []source.Span, cited map[string]bool) {
+	cited = map[string]bool{}
+	at, inComment := -len("[^"), false
+	for part := range strings.SplitSeq(text, "[^") {
+		if end := strings.IndexAny(part, "] \n"); at >= 0 && end > 0 && part[end] == ']' {
+			label := source.Span{Start: at, End: at + len("[^") + end + 1}
+			if at > 0 && text[at-1] != '\n' || !strings.HasPrefix(part[end:], "]:") {
+				cited[strings.ToLower(text[label.Start:label.End])] = true
+			} else if !inComment {
+				defined = append(defined, label)
+			}
 		}
-		if label := text[at[2]:at[3]]; !seen[strings.ToLower(label)] {
-			p.Report(diag.At(d.File, source.Span{Start: at[2], End: at[3]}, label).About(d.Path).InfoIf(!p.Corpus.HoldsDomains()).
-				Say("the footnote “%s” is never cited, so readers don't see it", label).Help("cite the footnote in the text, or remove it"))
+		if open, closed := strings.LastIndex(part, "<!--"), strings.LastIndex(part, "-->"); open != closed {
+			inComment = open > closed
 		}
+		at += len("[^") + len(part)
 	}
+	return defined, cited
 }

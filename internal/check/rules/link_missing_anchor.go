@@ -201,7 +201,7 @@ func missingOwnSections(p *check.Pass, d *corpus.Document) {
 		if !strings.Contains(text, "§") || otherSource.MatchString(text) || strings.Contains(d.File.Slice(b.Span), "[") {
 			continue
 		}
-		for _, at := range ownSection.FindAllStringSubmatchIndex(text, -1) {
+		for _, at := range ownSection.FindAllStringSubmatchIndex(text, mostPlaces) {
 			if _, code := b.Prose.InCode(at[2]); !code && !exists[text[at[4]:at[5]]] {
 				found := diag.At(d.File, b.Prose.Span(at[2], at[3]), text[at[2]:at[3]]).About(d.Path)
 				found.Severity = diag.Warning

@@ -48,7 +48,7 @@ func atEntry(e *corpus.Entry, message string) diag.Related {
 	return diag.Related{File: e.Register.Document.File, Span: e.Mention.Span, Message: message}
 }
 
-// mostPlaces limits the related places of a finding.
+// mostPlaces limits the related places of a finding, and the findings that one search returns.
 const mostPlaces = 10
 
 func registerRange(p *check.Pass) {

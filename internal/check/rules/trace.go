@@ -94,7 +94,7 @@ func wrongCounts(p *check.Pass, d *corpus.Domain) {
 		if text := b.Prose.Text; between || !strings.Contains(text, " principles") && !strings.Contains(text, " P-rules") {
 			continue
 		}
-		for _, at := range countClaim.FindAllStringSubmatchIndex(b.Prose.Text, -1) {
+		for _, at := range countClaim.FindAllStringSubmatchIndex(b.Prose.Text, mostPlaces) {
 			word := b.Prose.Text[at[2]:at[3]]
 			count, _ := strconv.Atoi(word)
 			if i := slices.Index(countWords, word); i >= 0 {
