@@ -1,9 +1,9 @@
 package site
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
+	"html"
 	"html/template"
 	"io"
 	"net/url"
@@ -40,10 +40,23 @@ func (r row) link() template.HTML {
 // that called a function for each of them, or escaped their parts, took a fifth of a build.
 func links(before string, rows []row, after string) template.HTML {
 	var b strings.Builder
+	b.Grow(96 * len(rows))
 	for _, r := range rows {
 		b.WriteString(before)
 		r.writeLink(&b)
 		b.WriteString(after)
+	}
+	return template.HTML(b.String()) // escaped by writeLink
+}
+
+// textLinks are like links, but look like the links in a text, and have HTML between them.
+func textLinks(rows []row, between string) template.HTML {
+	var b strings.Builder
+	for i, r := range rows {
+		if i > 0 {
+			b.WriteString(between)
+		}
+		row{Text: r.Text, URL: r.URL, Class: "link"}.writeLink(&b)
 	}
 	return template.HTML(b.String()) // escaped by writeLink
 }
@@ -72,17 +85,19 @@ func entries(rows, contents []row) template.HTML {
 }
 
 func (r row) writeLink(b *strings.Builder) {
-	b.WriteString(`<a href="` + template.HTMLEscapeString(r.URL) + `"`)
+	b.WriteString("<a")
+	writeAttr(b, "class", r.Class)
+	writeAttr(b, "href", r.URL)
 	if r.Current {
 		b.WriteString(` aria-current="true"`)
 	}
 	b.WriteString(">")
 	if r.Number != "" {
-		b.WriteString("<b>" + template.HTMLEscapeString(r.Number) + "</b>")
+		b.WriteString("<b>" + html.EscapeString(r.Number) + "</b>")
 	}
-	b.WriteString(template.HTMLEscapeString(r.Text))
+	b.WriteString(html.EscapeString(r.Text))
 	if r.Count != "" {
-		b.WriteString("<span>" + template.HTMLEscapeString(r.Count) + "</span>")
+		b.WriteString("<span>" + html.EscapeString(r.Count) + "</span>")
 	}
 	if r.Strip.Class != "" {
 		b.WriteString(`<span><span class="strip ` + r.Strip.Class + `" aria-hidden="true"></span></span>`)
@@ -92,21 +107,14 @@ func (r row) writeLink(b *strings.Builder) {
 
 // A frame is everything around the text of a page. The data of each page embeds one.
 type frame struct {
-	url string
 	// Template is the name of the page's template, Kind the class of its body.
 	Template, Kind string
 	// Title is for the browser, Name the heading of the page.
 	Title, Name, Description string
 
-	Site, Root, Home string
-	Canonical        string
-	Policy           string
-	Feed             bool
-	Scripts          []string
-	Bar, Foot        []row
-	Menu             template.HTML
-	Placeholder      string
-	Built            *origin
+	*shell
+	Canonical, Policy string
+	Scripts           []string
 
 	Crumbs []row
 	// Twin is the page as Markdown, Print the page of its domain for paper,
@@ -127,9 +135,10 @@ type side struct {
 }
 
 // A view is the data of a page.
-type view interface{ page() *frame }
+type view interface{ Frame() *frame }
 
-func (f *frame) page() *frame { return f }
+// Frame is for the templates of the frame, which find its fields faster than embedded ones.
+func (f *frame) Frame() *frame { return f }
 
 // policy allows a page what the site itself needs, and nothing else. The script that
 // draws diagrams needs styles within the drawings.
@@ -158,11 +167,40 @@ const (
 // frame is the frame of a page. section is its entry of the bar, or "".
 func (s *builder) frame(url, name, kind, title, section string) *frame {
 	return &frame{
-		url: url, Template: name, Kind: kind, Title: title, Name: title,
-		Site: s.options.Title, Root: rootOf(url), Home: relative(url, corpus.HomePage, ""), Canonical: s.canonical(url),
-		Policy: policy, Feed: s.hasFeed(), Placeholder: s.placeholder(),
-		Bar: s.bar(url, section), Foot: s.foot(url), Menu: s.menu(rootOf(url)), Built: s.built(),
+		Template: name, Kind: kind, Title: title, Name: title, Canonical: s.canonical(url), Policy: policy,
+		shell: s.shell(shellKey{rootOf(url), section, kind != kindSearch}),
 	}
+}
+
+// A shell is the part of a frame that many pages share. It is rendered only once.
+type shell struct {
+	shellKey
+	Site, Home, Placeholder string
+	Feed                    bool
+	Bar, Foot               []row
+	Menu                    []homeGroup
+	Built                   *origin
+
+	Assets, Header, Footer, Dialogs template.HTML
+}
+
+type shellKey struct {
+	Root, section string
+	Quick         bool // the page has the search dialog
+}
+
+func (s *builder) shell(key shellKey) *shell {
+	if known, ok := s.shells.Load(key); ok {
+		return known.(*shell)
+	}
+	out := &shell{
+		shellKey: key, Site: s.options.Title, Home: key.Root + corpus.HomePage, Placeholder: s.placeholder(), Feed: s.hasFeed(),
+		Bar: s.bar(key.Root, key.section), Foot: s.foot(key.Root), Menu: s.menu(key.Root), Built: s.lastChange(),
+	}
+	part := func(name string) template.HTML { return template.HTML(s.execute(name, out)) }
+	out.Assets, out.Header, out.Footer, out.Dialogs = part("assets"), part("header"), part("footer"), part("dialogs")
+	s.shells.Store(key, out)
+	return out
 }
 
 func (s *builder) placeholder() string {
@@ -173,14 +211,14 @@ func (s *builder) placeholder() string {
 }
 
 // bar is the places that a reader goes to from anywhere.
-func (s *builder) bar(url, section string) []row {
+func (s *builder) bar(root, section string) []row {
 	var out []row
 	for _, r := range []struct{ text, target string }{
 		{inDomains, s.index.Domains}, {inAntiPatterns, s.index.AntiPatterns}, {inReview, s.index.Checklists}, {inMatrix, s.matrixURL()}, {inChanges, s.changesURL()},
 		{"Docs", s.docsURL()},
 	} {
 		if r.target != "" {
-			out = append(out, row{Text: r.text, URL: relative(url, r.target, ""), Current: r.text == section})
+			out = append(out, row{Text: r.text, URL: root + escapePath(r.target), Current: r.text == section})
 		}
 	}
 	return out
@@ -195,14 +233,14 @@ func (s *builder) docsURL() string {
 }
 
 // foot lists the pages that the bar has no room for.
-func (s *builder) foot(url string) []row {
+func (s *builder) foot(root string) []row {
 	var out []row
 	for _, r := range []struct{ text, target string }{
 		{"Index from A to Z", corpus.AlphabetPage}, {"Violations", s.index.Violations}, {"Examples", s.index.Examples}, {"Comparisons", s.index.Comparisons},
 		{"Decisions", s.index.Decisions}, {"Requirements", s.index.IDs}, {"Phases", s.index.Phases}, {"For language models", corpus.LLMsFile},
 	} {
 		if r.target != "" {
-			out = append(out, row{Text: r.text, URL: relative(url, r.target, "")})
+			out = append(out, row{Text: r.text, URL: root + escapePath(r.target)})
 		}
 	}
 	return out
@@ -224,12 +262,7 @@ func nearby(list []row) []row {
 
 // menu lists all domains, or the folders of a tree without any, for pages that are
 // as deep as root tells. It is the same on each of them.
-func (s *builder) menu(root string) template.HTML {
-	s.menusMu.Lock()
-	defer s.menusMu.Unlock()
-	if menu, ok := s.menus[root]; ok {
-		return menu
-	}
+func (s *builder) menu(root string) []homeGroup {
 	groups := []homeGroup{{Title: "Domains"}, {Title: "Languages"}, {Title: "Documents"}}
 	for _, d := range s.byName() {
 		group := &groups[0]
@@ -241,27 +274,13 @@ func (s *builder) menu(root string) template.HTML {
 	if s.plain() {
 		groups[2].Rows = s.folders(root)
 	}
-	var b bytes.Buffer
-	for _, g := range groups {
-		if len(g.Rows) == 0 {
-			continue
-		}
-		fmt.Fprintf(&b, "<h2>%s</h2>\n<ul class=\"domains\">\n", g.Title)
+	for i, g := range groups {
 		if len(g.Rows) > mostListed {
 			all := row{Text: "All " + strings.ToLower(g.Title), URL: root + cmp.Or(s.index.Domains, corpus.HomePage)}
-			g.Rows = append([]row{all}, g.Rows[:mostListed]...)
+			groups[i].Rows = append([]row{all}, g.Rows[:mostListed]...)
 		}
-		for _, l := range g.Rows {
-			fmt.Fprintf(&b, "<li><a href=\"%s\">%s</a></li>\n", l.URL, template.HTMLEscapeString(l.Text))
-		}
-		b.WriteString("</ul>\n")
 	}
-	menu := template.HTML(b.String()) // escaped above
-	if s.menus == nil {
-		s.menus = map[string]template.HTML{}
-	}
-	s.menus[root] = menu
-	return menu
+	return slices.DeleteFunc(groups, func(g homeGroup) bool { return len(g.Rows) == 0 })
 }
 
 // folders are the top folders of a tree without domains, each with its first
@@ -365,105 +384,12 @@ func (s *builder) folderSide(url string) *side {
 	return out
 }
 
-// A strip shows which core principles something rests on: a cell for each.
-type strip struct{ Class, Label string }
-
-// mostCells is the most core principles that a strip has cells for.
-const mostCells = 8
-
-// hasStrips reports whether the corpus has core principles that a strip can show.
-func (s *plan) hasStrips() bool {
-	return len(s.corpus.Cores) > 0 && len(s.corpus.Cores) <= mostCells && s.corpus.Cores[len(s.corpus.Cores)-1].Number <= mostCells
-}
-
-// strip is the strip of a principle: the first core principle filled, the others
-// outlined.
-func (s *plan) strip(p *corpus.Principle) strip {
-	var cells, names []string
-	for i, n := range p.CoreNumbers() {
-		if !s.hasStrips() || n > mostCells {
-			return strip{}
-		}
-		role := "o"
-		if i == 0 {
-			role = "p"
-		}
-		cells = append(cells, fmt.Sprintf("%s%d", role, n))
-		names = append(names, s.coreName(n))
-	}
-	return strip{strings.Join(cells, " "), strings.Join(names, ", ")}
-}
-
-// coreName is the id of a core principle with its title.
-func (s *plan) coreName(number int) string {
-	if core := s.corpus.CoreByNumber(number); core != nil && core.Title != "" {
-		return core.ID() + " " + brief(core.Title)
-	}
-	return fmt.Sprintf("C%d", number)
-}
-
-// domainStrip is the strip of a domain: its strongest core principles, and those that
-// have at least half as many rules.
-func (s *plan) domainStrip(d *corpus.Domain) strip {
-	if !s.hasStrips() {
-		return strip{}
-	}
-	counts, most := map[int]int{}, 0
-	for _, p := range d.Principles {
-		for _, n := range p.CoreNumbers() {
-			counts[n]++
-			most = max(most, counts[n])
-		}
-	}
-	var cells []string
-	for n := 1; n <= mostCells; n++ {
-		switch {
-		case counts[n] == 0:
-		case 5*counts[n] > 4*most:
-			cells = append(cells, fmt.Sprintf("p%d", n))
-		case 2*counts[n] >= most:
-			cells = append(cells, fmt.Sprintf("m%d", n))
-		}
-	}
-	return strip{Class: strings.Join(cells, " ")}
-}
-
-// card is what a link to a principle shows on hover: attributes for the script.
-func (s *plan) card(p *corpus.Principle) template.HTMLAttr {
-	card, ok := s.cards.Load(p)
-	if !ok {
-		card = s.newCard(p)
-		s.cards.Store(p, card)
-	}
-	return card.(template.HTMLAttr)
-}
-
-func (s *plan) newCard(p *corpus.Principle) template.HTMLAttr {
-	why := ""
-	if p.Row != nil {
-		why = brief(p.Row.Why)
-	}
-	if why == "" {
-		why = shorten(s.statementText(p.Domain.First, p.Statement), 160)
-	}
-	cells := s.strip(p)
-	var b strings.Builder
-	for _, a := range []struct{ name, value string }{
-		{"id", domainTitle(p.Domain) + " " + p.ID()}, {"name", brief(p.Title)}, {"why", why}, {"cells", cells.Class}, {"cores", cells.Label},
-	} {
-		if a.value != "" {
-			fmt.Fprintf(&b, ` data-%s="%s"`, a.name, template.HTMLEscapeString(a.value))
-		}
-	}
-	return template.HTMLAttr(b.String()) // escaped above
-}
-
 // isLanguage reports whether a domain belongs to the collection of languages.
 func isLanguage(d *corpus.Domain) bool { return matrix.IsLanguage(d) }
 
 // render fills the template of a page.
 func (s *builder) render(v view, w io.Writer) error {
-	f := v.page()
+	f := v.Frame()
 	if err := known(f.Kind); err != nil {
 		return err
 	}

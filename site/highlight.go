@@ -62,6 +62,9 @@ type scanner struct {
 // token returns the end and the class of the token at i. A token without a color has no class.
 func (s *scanner) token(i int) (end int, class string) {
 	c := s.code[i]
+	if c == ' ' {
+		return len(s.code) - len(strings.TrimLeft(s.code[i:], " ")), ""
+	}
 	if end := s.comment(i); end > i {
 		return end, "hl-c"
 	}

@@ -220,3 +220,12 @@ func (r *renderer) hasBlocks(paragraph ast.Node) bool {
 	}
 	return false
 }
+
+// writeAttr writes an attribute of a tag, unless its value is empty.
+func writeAttr(b *strings.Builder, key, value string) {
+	if value != "" {
+		for _, part := range []string{" ", key, `="`, html.EscapeString(value), `"`} {
+			b.WriteString(part)
+		}
+	}
+}

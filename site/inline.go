@@ -158,6 +158,10 @@ func (r *renderer) escape(start, end int) {
 		return
 	}
 	text := r.text()[start:end]
+	if isPlain(text) {
+		r.out.WriteString(text)
+		return
+	}
 	if strings.IndexByte(text, '\\') >= 0 {
 		text = string(util.UnescapePunctuations([]byte(text)))
 	}
@@ -168,9 +172,22 @@ func (r *renderer) escape(start, end int) {
 	r.out.WriteString(html.EscapeString(text))
 }
 
+var special = [256]bool{'\\': true, '&': true, '<': true, '>': true, '\'': true, '"': true}
+
+// isPlain reports whether a text is the same in Markdown and in HTML.
+func isPlain(text string) bool {
+	for i := range len(text) {
+		if special[text[i]] {
+			return false
+		}
+	}
+	return true
+}
+
 // curly sets the quotation marks and apostrophes of a text between two others.
 func curly(text, before, after string) string {
 	var b strings.Builder
+	b.Grow(len(text) + 8)
 	last, _ := utf8.DecodeLastRuneInString(before)
 	isWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	for i, r := range text {
@@ -184,7 +201,9 @@ func curly(text, before, after string) string {
 				marks = [2]rune{'‘', '’'}
 			}
 			opens := !isWord(last) && !strings.ContainsRune(".,;:!?)…", last) && !unicode.IsSpace(next) && !strings.ContainsRune(".,;:!?)", next) && next != utf8.RuneError
-			r = marks[map[bool]int{true: 0, false: 1}[opens]]
+			if r = marks[1]; opens {
+				r = marks[0]
+			}
 		}
 		b.WriteRune(r)
 		last = r

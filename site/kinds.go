@@ -3,6 +3,7 @@ package site
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"atelier/internal/corpus"
 )
@@ -23,7 +24,7 @@ const (
 // Kinds are the kinds of pages that a site can have, sorted. The body of a page
 // of the kind k has the class kind-k; a page of any other kind is not built, so
 // that what is looked at by kind is all that there is.
-func Kinds() []string {
+var Kinds = sync.OnceValue(func() []string {
 	kinds := []string{kindHome, kindPrinciple, kindCorePrinciple, kindGenerated, kindPrint, kindSearch, kindIndex, kindMissing, kindRedirect}
 	for _, k := range []corpus.Kind{
 		corpus.KindCore, corpus.KindFirstPrinciples, corpus.KindDerived, corpus.KindRegister, corpus.KindManifest, corpus.KindRoadmap, corpus.KindPage,
@@ -32,7 +33,7 @@ func Kinds() []string {
 	}
 	slices.Sort(kinds)
 	return kinds
-}
+})
 
 // known reports a kind of page that Kinds lacks.
 func known(kind string) error {

@@ -2,7 +2,6 @@ package site
 
 import (
 	"fmt"
-	"html"
 	"html/template"
 	"sort"
 	"strings"
@@ -97,12 +96,14 @@ func (r *renderer) mark(t *markTarget) *mark {
 			return m
 		}
 		m.href = relative(r.page, page, fragment)
-		m.class, m.title = "ref", r.s.describe(ref)
-		if ref.Principle != nil {
+		m.class, m.label = "ref", t.label
+		switch {
+		case ref.Principle != nil:
 			m.card = r.s.card(ref.Principle)
-		}
-		if m.label = t.label; m.label != "" && ref.Principle == nil && ref.Core == nil {
+		case m.label != "" && ref.Core == nil:
 			m.title = ref.Path
+		default:
+			m.title = r.s.describe(ref)
 		}
 		return m
 	}
@@ -123,10 +124,8 @@ func (r *renderer) mark(t *markTarget) *mark {
 // describe is the title of a link: what it leads to, by name.
 func (s *builder) describe(ref *corpus.Reference) string {
 	switch {
-	case ref.Principle != nil:
-		return fmt.Sprintf("%s: %s", ref.Principle.Name(), brief(ref.Principle.Title))
 	case ref.Core != nil:
-		return fmt.Sprintf("%s: %s", ref.Core.ID(), brief(ref.Core.Title))
+		return ref.Core.ID() + ": " + brief(ref.Core.Title)
 	case ref.AntiPattern != nil:
 		return brief(ref.AntiPattern.Summary)
 	case len(ref.Entries) > 1:
@@ -161,17 +160,19 @@ func (r *renderer) openMark(m *mark) {
 
 func (r *renderer) writeOpen(m *mark) {
 	if m.href != "" {
-		fmt.Fprintf(&r.out, `<a class="%s" href="%s"`, m.class, html.EscapeString(m.href))
+		r.out.WriteString("<a")
 	} else {
-		fmt.Fprintf(&r.out, `<span class="%s"`, m.class)
+		r.out.WriteString("<span")
 	}
+	writeAttr(&r.out, "class", m.class)
+	writeAttr(&r.out, "href", m.href)
 	if m.class == "external" {
 		r.out.WriteString(` rel="noopener"`)
 	}
 	if m.card != "" {
 		r.out.WriteString(string(m.card))
-	} else if m.title != "" {
-		fmt.Fprintf(&r.out, ` title="%s"`, html.EscapeString(m.title))
+	} else {
+		writeAttr(&r.out, "title", m.title)
 	}
 	r.out.WriteByte('>')
 }

@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/yuin/goldmark/ast"
 	extast "github.com/yuin/goldmark/extension/ast"
@@ -33,7 +34,18 @@ type outline struct {
 	first map[*parse.Section]*parse.Block
 	tree  ast.Node
 	// marks are the references that are no Markdown links.
-	marks []*markTarget
+	marks       []*markTarget
+	highlighted sync.Map // HTML by language and code
+}
+
+// highlight colors code only once, although three pages show it.
+func (o *outline) highlight(language, code string) string {
+	key := [2]string{language, code}
+	out, known := o.highlighted.Load(key)
+	if !known {
+		out, _ = o.highlighted.LoadOrStore(key, highlight(language, code))
+	}
+	return out.(string)
 }
 
 // ownID starts the ids of elements that are on every page, such as its navigation.
@@ -51,7 +63,7 @@ func (s *builder) outline(d *corpus.Document) *outline {
 
 func (s *builder) newOutline(d *corpus.Document) *outline {
 	o := &outline{
-		sections: map[int]*parse.Section{}, links: map[int]*parse.Link{}, blocks: map[int]ast.Node{},
+		sections: map[int]*parse.Section{}, links: map[int]*parse.Link{}, blocks: make(map[int]ast.Node, len(d.Blocks)),
 		tables: map[int]ast.Node{}, code: map[int]ast.Node{},
 		levels: map[int]int{}, depths: map[*parse.Section]int{},
 		first: map[*parse.Section]*parse.Block{},

@@ -207,6 +207,16 @@ type registerPage struct {
 	Groups []registerGroup
 }
 
+// Most returns how many places an entry lists, so that the page doesn't grow with the corpus.
+func (v *registerPage) Most() int {
+	const links, fewest = 4000, 3
+	entries := 1
+	for _, g := range v.Groups {
+		entries += len(g.Entries)
+	}
+	return max(fewest, links/entries)
+}
+
 type registerGroup struct {
 	ID, Key, Title string
 	Entries        []registered

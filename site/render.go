@@ -56,7 +56,7 @@ func (s *builder) newRenderer(d *corpus.Document, page string, ids bool) *render
 
 // whole renders all of the document, with a heading where it has none.
 func (r *renderer) whole() string {
-	r.out.Grow(2 * len(r.text())) // about what links and marks make of it
+	r.out.Grow(5 * len(r.text()) / 2) // about what links and marks make of it
 	if _, untitled := titleOf(r.doc); untitled && !r.untitled {
 		fmt.Fprintf(&r.out, "<h%d>%s</h%d>\n", 1+r.shift, html.EscapeString(documentTitle(r.doc)), 1+r.shift)
 	}
@@ -309,7 +309,7 @@ func (r *renderer) code(language, text string) {
 	}
 	fmt.Fprintf(&r.out, `<figure class="code"><figcaption>%s<button type="button" class="tool js-only" data-copy="code"><span>Copy</span></button></figcaption><pre tabindex="0" role="group" aria-label="%s"><code>`,
 		html.EscapeString(name), html.EscapeString(strings.TrimSpace(name+" example")))
-	r.out.WriteString(highlight(language, strings.TrimSuffix(text, "\n")))
+	r.out.WriteString(r.outline.highlight(language, strings.TrimSuffix(text, "\n")))
 	r.out.WriteString("</code></pre></figure>\n")
 }
 

@@ -30,6 +30,13 @@ import (
 //go:embed templates/*.html
 var templateFiles embed.FS
 
+var templates = sync.OnceValues(func() (*template.Template, error) {
+	return template.New("").Funcs(template.FuncMap{
+		"columns": func(n int) int { return n + 1 },
+		"link":    row.link, "links": links, "textLinks": textLinks, "bare": bare, "entries": entries,
+	}).ParseFS(templateFiles, "templates/*.html")
+})
+
 //go:embed assets
 var assetFiles embed.FS
 
@@ -101,11 +108,9 @@ type plan struct {
 	items      func() []*review.Item
 	asked      func() map[*corpus.Document][]*review.Item
 	alphabet   func() []indexEntry
-	built      func() *origin
 	checkIDs   func() map[*corpus.Document]string
 	cards      sync.Map // by principle
-	menusMu    sync.Mutex
-	menus      map[string]template.HTML // by what leads to the root
+	shells     sync.Map // by shellKey
 }
 
 // A page is one page before it is rendered, or another file that is made: one
@@ -149,7 +154,7 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 		meeting:    sync.OnceValue(func() map[string][]*corpus.Document { return meeting(c) }),
 		items:      sync.OnceValue(func() []*review.Item { return review.Items(c) }),
 	}}
-	s.alphabet, s.built = sync.OnceValue(s.indexEntries), sync.OnceValue(s.lastChange)
+	s.alphabet = sync.OnceValue(s.indexEntries)
 	s.asked = sync.OnceValue(s.newAsked)
 	s.checkIDs = sync.OnceValue(s.newCheckIDs)
 	for _, d := range c.Documents {
@@ -157,7 +162,7 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 		s.identified[d] = sync.OnceValue(func() *identified { return s.newIdentified(d) })
 	}
 	var err error
-	s.templates, err = template.New("").Funcs(template.FuncMap{"columns": func(n int) int { return n + 1 }, "link": row.link, "links": links, "bare": bare, "entries": entries}).ParseFS(templateFiles, "templates/*.html")
+	s.templates, err = templates()
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"atelier/internal/source"
 )
 
 // A stage is the folder beside an output folder in which a site is written. It
@@ -122,10 +124,10 @@ func siteOrEmpty(name string) bool {
 // removed is left for the next build.
 func removeSite(name string) {
 	entries, _ := os.ReadDir(name)
-	for _, e := range entries {
+	source.InParallel(entries, func(_ int, e os.DirEntry) {
 		if e.Name() != MarkerFile {
 			_ = os.RemoveAll(filepath.Join(name, e.Name()))
 		}
-	}
+	})
 	_ = os.RemoveAll(name)
 }

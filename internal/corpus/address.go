@@ -58,7 +58,7 @@ func (c *Corpus) hasIndex() bool {
 }
 
 // Page is the page of the principle.
-func (p *Principle) Page() string { return path.Join(p.Domain.Path, p.Anchor()+".html") }
+func (p *Principle) Page() string { return p.page }
 
 // Page is the page of the core principle.
 func (c *Core) Page() string { return path.Join(path.Dir(c.Document.Path), c.Anchor()+".html") }

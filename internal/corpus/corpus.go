@@ -185,8 +185,9 @@ type Principle struct {
 	// Row is its row in the trace table, or nil.
 	Row *TraceRow
 	// InProse are the numbers of the core principles that its text derives it from.
-	InProse []int
-	reasons []string // for InProse
+	InProse      []int
+	reasons      []string // for InProse
+	page, anchor string
 }
 
 // Reason returns what the text says in parentheses after a core principle, or "".
@@ -209,7 +210,7 @@ func (p *Principle) Name() string {
 }
 
 // Anchor is the short anchor of the principle's heading, "p4".
-func (p *Principle) Anchor() string { return strings.ToLower(p.ID()) }
+func (p *Principle) Anchor() string { return p.anchor }
 
 // CoreNumbers are the numbers of the cores it traces to, the primary first; those of
 // its prose where it has no row.

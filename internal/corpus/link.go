@@ -252,7 +252,8 @@ func (d *Domain) bindPrinciples() {
 	d.titles = nil
 	for i, def := range d.First.Document.Principles {
 		if i == len(d.Principles) {
-			d.Principles = append(d.Principles, &Principle{Domain: d})
+			anchor := strings.ToLower(def.ID)
+			d.Principles = append(d.Principles, &Principle{Domain: d, anchor: anchor, page: path.Join(d.Path, anchor+".html")})
 		}
 		p := d.Principles[i]
 		p.Definition = def

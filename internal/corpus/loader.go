@@ -129,6 +129,9 @@ func (l *Loader) read(t *tree, name string, ids []string) *parse.Document {
 	l.mu.Unlock()
 	if !ok || known.size != len(content) || !known.doc.File.Has(content) {
 		known.size, known.doc = len(content), parse.Bytes(name, content, ids...)
+		if !l.ForSite || t.size > l.Limit {
+			known.doc.DropTree()
+		}
 	}
 	// The tree's clock stood at least at its newest change when the file was
 	// read. Where the file's own was as new, another may have the same time.

@@ -206,6 +206,9 @@ func (c *Corpus) parse(d *Document) {
 		d.File.Recall()
 		d.Document, d.again = parse.File(d.File, c.Config.IDs...), nil
 	}
+	if d.outline == nil { // only a document that is opened again gets rendered
+		d.DropTree()
+	}
 }
 
 // see makes sure that a document has its outline. Most links lead to older documents, which

@@ -5,6 +5,10 @@
 package parse
 
 import (
+	"sync/atomic"
+
+	"github.com/yuin/goldmark/ast"
+
 	"fmt"
 	"slices"
 	"sort"
@@ -20,6 +24,7 @@ type Document struct {
 	// prefixes are those of the ids of principles, if they have any.
 	prefixes []string
 	body     int // where the text starts that goldmark read, or -1
+	tree     atomic.Pointer[ast.Document]
 	// Front is the YAML front matter; its Span is empty where there is none.
 	Front FrontMatter
 	// Title is the title in the front matter, or else the text of the first level-1

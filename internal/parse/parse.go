@@ -81,6 +81,7 @@ func File(file *source.File, prefixes ...string) *Document {
 	c.definitions(tree)
 	c.children(tree, context{row: -1})
 	c.finish()
+	d.tree.Store(tree.(*ast.Document))
 	if conflicts := d.conflicts(); len(conflicts) > 0 {
 		return conflicted(file, conflicts)
 	}
@@ -95,15 +96,21 @@ func parseTree(src []byte, body int) (ast.Node, *effort) {
 	return markdown.Parse(reader, parser.WithContext(pc)), spent
 }
 
-// Tree is goldmark's tree over the text of a document, for the site to render. It is parsed
-// again each time, because it takes half as much memory as all of the document.
+// Tree returns goldmark's tree of the document. The first call takes the tree out of the
+// document, because it needs much memory. Later calls parse the text again.
 func (d *Document) Tree() ast.Node {
+	if tree := d.tree.Swap(nil); tree != nil {
+		return tree
+	}
 	if d.body < 0 {
 		return ast.NewDocument()
 	}
 	tree, _ := parseTree(util.StringToReadOnlyBytes(d.File.Text), d.body)
 	return tree
 }
+
+// DropTree frees the tree of a document that won't be rendered soon.
+func (d *Document) DropTree() { d.tree.Store(nil) }
 
 // Place is the place of a node in the text. No two links have the same, and no two nodes of
 // raw HTML.

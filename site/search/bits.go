@@ -18,18 +18,15 @@ var alphabet = func() (out [64]byte) {
 // highest.
 type bitWriter struct {
 	out   []byte
-	value int
+	value uint64 // its lowest n bits aren't written yet
 	n     int
 }
 
 // bits writes the lowest n bits of a value.
 func (w *bitWriter) bits(value, n int) {
-	for n--; n >= 0; n-- {
-		w.value = w.value<<1 | value>>n&1
-		if w.n++; w.n == 6 {
-			w.out = append(w.out, alphabet[w.value])
-			w.value, w.n = 0, 0
-		}
+	w.value, w.n = w.value<<n|uint64(value)&(1<<n-1), w.n+n
+	for ; w.n >= 6; w.n -= 6 {
+		w.out = append(w.out, alphabet[w.value>>(w.n-6)&63])
 	}
 }
 
@@ -74,5 +71,5 @@ func (w *bitWriter) String() string {
 	if w.n == 0 {
 		return string(w.out)
 	}
-	return string(w.out) + string(alphabet[w.value<<(6-w.n)])
+	return string(w.out) + string(alphabet[w.value<<(6-w.n)&63])
 }

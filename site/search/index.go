@@ -172,7 +172,7 @@ func (x *Index) addTerm(term string, g grade) {
 // units that are close together need fewer bits.
 func (x *Index) finish() {
 	units, place := make([]indexed, 0, len(x.units)), make([]int, len(x.units))
-	for rank := range Violation.Rank() + 1 {
+	for rank := range ranks {
 		for i, u := range x.units {
 			if u.rank == rank {
 				place[i], units = len(units), append(units, u)
@@ -185,10 +185,13 @@ func (x *Index) finish() {
 			continue
 		}
 		x.terms = append(x.terms, term)
-		for i, p := range *list {
-			(*list)[i] = newPosting(place[p.unit()], p.grade())
+		var byRank [ranks][]posting // each stays sorted
+		for _, p := range *list {
+			unit := place[p.unit()]
+			rank := units[unit].rank
+			byRank[rank] = append(byRank[rank], newPosting(unit, p.grade()))
 		}
-		slices.Sort(*list)
+		*list = slices.Concat(byRank[:]...)
 	}
 	slices.SortFunc(x.terms, compareUTF16)
 }
@@ -210,6 +213,8 @@ func (x *Index) rows() int {
 	}
 	return n
 }
+
+const ranks = 3
 
 // Rank is the place of units of a kind among the others: texts, then anti-patterns,
 // then rows that name a matter without explaining it.

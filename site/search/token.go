@@ -27,24 +27,24 @@ func Words(text string) []string { return slices.Collect(words(text)) }
 
 func words(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		text := strings.ToLower(norm.NFC.String(text))
-		start, end := -1, 0 // of the word that is read; start is -1 between words
+		text := norm.NFC.String(text)
+		start, end := -1, 0 // of the current word; start is -1 between words
 		for i, r := range text {
 			switch {
-			case inWord(r):
+			case 'a' <= r && r <= 'z' || r > '/' && inWord(r):
 				if start < 0 {
 					start = i
 				}
 				end = i + utf8.RuneLen(r)
 			case start >= 0 && !(joins(r) && end == i):
-				if !yield(text[start:end]) {
+				if !yield(strings.ToLower(text[start:end])) {
 					return
 				}
 				start = -1
 			}
 		}
 		if start >= 0 {
-			yield(text[start:end])
+			yield(strings.ToLower(text[start:end]))
 		}
 	}
 }
@@ -100,11 +100,13 @@ func isUnspaced(word string) bool { return strings.IndexFunc(word, unspaced) >= 
 func Terms(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for word := range words(text) {
-			terms := []string{word} // its only part, as of most words
-			if isUnspaced(word) || strings.IndexFunc(word, joins) >= 0 {
-				terms = termsOf(word)
+			if isSimple(word) {
+				if !yield(word) {
+					return
+				}
+				continue
 			}
-			for _, term := range terms {
+			for _, term := range termsOf(word) {
 				if !yield(term) {
 					return
 				}
@@ -113,12 +115,25 @@ func Terms(text string) iter.Seq[string] {
 	}
 }
 
+// isSimple reports whether a folded word has only ASCII letters and digits, as most do.
+func isSimple(word string) bool {
+	for i := range len(word) {
+		if c := word[i]; (c < 'a' || c > 'z') && (c < '0' || c > '9') {
+			return false
+		}
+	}
+	return true
+}
+
 func termsOf(word string) (out []string) {
 	parts := Parts(word)
 	if !slices.Equal(parts, []string{word}) && utf8.RuneCountInString(word) <= longestWord {
 		out = append(out, word)
 	}
 	out = append(out, parts...)
+	if !isUnspaced(word) {
+		return out
+	}
 	for _, run := range runs(word) {
 		if n := len(run); n > 1 && unspaced(run[0]) {
 			out = append(out, string(run[n-1:]))

@@ -1,0 +1,103 @@
+package site
+
+import (
+	"fmt"
+	"html"
+	"html/template"
+	"strings"
+
+	"atelier/internal/corpus"
+)
+
+// A strip shows which core principles something rests on: a cell for each.
+type strip struct{ Class, Label string }
+
+// mostCells is the most core principles that a strip has cells for.
+const mostCells = 8
+
+// hasStrips reports whether the corpus has core principles that a strip can show.
+func (s *plan) hasStrips() bool {
+	return len(s.corpus.Cores) > 0 && len(s.corpus.Cores) <= mostCells && s.corpus.Cores[len(s.corpus.Cores)-1].Number <= mostCells
+}
+
+// strip is the strip of a principle: the first core principle filled, the others
+// outlined.
+func (s *plan) strip(p *corpus.Principle) strip {
+	var cells, names []string
+	for i, n := range p.CoreNumbers() {
+		if !s.hasStrips() || n > mostCells {
+			return strip{}
+		}
+		role := "o"
+		if i == 0 {
+			role = "p"
+		}
+		cells = append(cells, fmt.Sprintf("%s%d", role, n))
+		names = append(names, s.coreName(n))
+	}
+	return strip{strings.Join(cells, " "), strings.Join(names, ", ")}
+}
+
+// coreName is the id of a core principle with its title.
+func (s *plan) coreName(number int) string {
+	if core := s.corpus.CoreByNumber(number); core != nil && core.Title != "" {
+		return core.ID() + " " + brief(core.Title)
+	}
+	return fmt.Sprintf("C%d", number)
+}
+
+// domainStrip is the strip of a domain: its strongest core principles, and those that
+// have at least half as many rules.
+func (s *plan) domainStrip(d *corpus.Domain) strip {
+	if !s.hasStrips() {
+		return strip{}
+	}
+	counts, most := map[int]int{}, 0
+	for _, p := range d.Principles {
+		for _, n := range p.CoreNumbers() {
+			counts[n]++
+			most = max(most, counts[n])
+		}
+	}
+	var cells []string
+	for n := 1; n <= mostCells; n++ {
+		switch {
+		case counts[n] == 0:
+		case 5*counts[n] > 4*most:
+			cells = append(cells, fmt.Sprintf("p%d", n))
+		case 2*counts[n] >= most:
+			cells = append(cells, fmt.Sprintf("m%d", n))
+		}
+	}
+	return strip{Class: strings.Join(cells, " ")}
+}
+
+// card is what a link to a principle shows on hover: attributes for the script.
+func (s *plan) card(p *corpus.Principle) template.HTMLAttr {
+	card, ok := s.cards.Load(p)
+	if !ok {
+		card = s.newCard(p)
+		s.cards.Store(p, card)
+	}
+	return card.(template.HTMLAttr)
+}
+
+func (s *plan) newCard(p *corpus.Principle) template.HTMLAttr {
+	why := ""
+	if p.Row != nil {
+		why = brief(p.Row.Why)
+	}
+	if why == "" {
+		why = shorten(s.statementText(p.Domain.First, p.Statement), 160)
+	}
+	cells := s.strip(p)
+	var b strings.Builder
+	for _, a := range []struct{ name, value string }{
+		{"id", domainTitle(p.Domain) + " " + p.ID()}, {"name", brief(p.Title)}, {"why", why}, {"cells", cells.Class}, {"cores", cells.Label},
+	} {
+		if a.value != "" {
+			fmt.Fprintf(&b, ` data-%s="%s"`, a.name, html.EscapeString(a.value))
+		}
+	}
+	return template.HTMLAttr(b.String()) // escaped above
+}
