@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -127,32 +128,31 @@ func noneEmpty(cmd *cobra.Command, names ...string) error {
 // mostWeeks is how far back the page of changes looks.
 const mostWeeks = 12
 
-// readWeeks compares the corpus at the end of each of the last weeks with the week
-// before. All revisions share one loader, so that only changed documents are parsed.
+// readWeeks compares the corpus at the end of each of the last weeks with the week before.
+// It reads only the folders that changed, so a large corpus costs no more than its changes.
 func readWeeks(ctx context.Context, r *git.Repository, cfg *config.Config) ([]site.Week, error) {
 	commits, err := r.Weeks(ctx, mostWeeks)
 	if err != nil {
 		return nil, err
 	}
 	var loader corpus.Loader
+	load := func(at, other git.Change) (*corpus.Corpus, error) {
+		tree, err := r.ChangedTree(ctx, at.Commit, other.Commit)
+		if err != nil {
+			return nil, err
+		}
+		return loader.Load(ctx, tree, cfg)
+	}
 	var out []site.Week
-	var after *corpus.Corpus
-	for i, c := range commits {
-		tree, err := r.Tree(ctx, c.Commit, cfg.Phase, cfg.Signoffs())
-		if err != nil {
-			return nil, err
-		}
-		before, err := loader.Load(ctx, tree, cfg)
-		if errors.Is(err, corpus.ErrNoDocuments) {
+	for i := 1; i < len(commits); i++ {
+		after, afterErr := load(commits[i-1], commits[i])
+		before, err := load(commits[i], commits[i-1])
+		if err = cmp.Or(afterErr, err); errors.Is(err, corpus.ErrNoDocuments) {
 			break
-		}
-		if err != nil {
+		} else if err != nil {
 			return nil, err
 		}
-		if i > 0 {
-			out = append(out, site.Week{End: commits[i-1].Time, Changes: changes.Compare(before, after).Changes})
-		}
-		after = before
+		out = append(out, site.Week{End: commits[i-1].Time, Changes: changes.Compare(before, after).Changes})
 	}
 	return out, nil
 }

@@ -23,8 +23,32 @@ const (
 // Only Markdown files and the files in also have content. Other files are empty, because
 // the check only needs to know that they exist.
 func (r *Repository) Tree(ctx context.Context, commit string, also ...string) (fs.FS, error) {
+	return r.tree(ctx, commit, func(name string) bool { return isMarkdown(name) || slices.Contains(also, name) })
+}
+
+func isMarkdown(name string) bool { return strings.EqualFold(path.Ext(name), ".md") }
+
+// ChangedTree is like [Repository.Tree], but reads only the folders in which a Markdown file
+// differs from another commit, and the folders above them. All other files are empty.
+func (r *Repository) ChangedTree(ctx context.Context, commit, other string) (fs.FS, error) {
+	list, err := r.run(ctx, "diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, other)
+	if err != nil {
+		return nil, err
+	}
+	changed := map[string]bool{}
+	for name := range strings.SplitSeq(string(list), "\x00") {
+		if name, inside := strings.CutPrefix(name, r.prefix); inside && isMarkdown(name) {
+			for dir := path.Dir(name); !changed[dir]; dir = path.Dir(dir) {
+				changed[dir] = true
+			}
+		}
+	}
+	return r.tree(ctx, commit, func(name string) bool { return isMarkdown(name) && changed[path.Dir(name)] })
+}
+
+func (r *Repository) tree(ctx context.Context, commit string, read func(name string) bool) (fs.FS, error) {
 	tree := fstest.MapFS{} // the standard library's only in-memory file system
-	return tree, r.addTree(ctx, tree, "", commit, also)
+	return tree, r.addTree(ctx, tree, "", commit, read)
 }
 
 // Largest is the size in bytes of the largest file whose content is read from a commit.
@@ -32,7 +56,7 @@ func (r *Repository) Tree(ctx context.Context, commit string, also ...string) (f
 const Largest = 4 << 20
 
 // addTree adds the files of a commit to a folder of a tree.
-func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, commit string, also []string) error {
+func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, commit string, read func(string) bool) error {
 	list, err := r.run(ctx, "ls-tree", "-r", "-l", "-z", "--full-tree", commit, "--", "./"+r.prefix)
 	if err != nil {
 		return err
@@ -53,7 +77,7 @@ func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, com
 		size, _ := strconv.Atoi(fields[3]) // a submodule has none
 		switch mode, id := fields[0], fields[2]; {
 		case mode == modeSubmodule:
-			if err := r.addSubmodule(ctx, tree, local, name, id, also); err != nil {
+			if err := r.addSubmodule(ctx, tree, local, name, id, read); err != nil {
 				return err
 			}
 		case size > Largest:
@@ -64,7 +88,7 @@ func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, com
 		case mode == modeLink:
 			tree[name] = &fstest.MapFile{Mode: fs.ModeSymlink | 0o777}
 			names, blobs = append(names, name), append(blobs, id)
-		case strings.HasSuffix(strings.ToLower(name), ".md"), slices.Contains(also, name):
+		case read(name):
 			tree[name] = &fstest.MapFile{Mode: 0o644}
 			names, blobs = append(names, name), append(blobs, id)
 		default:
@@ -82,7 +106,7 @@ func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, com
 }
 
 // addSubmodule adds the files of a submodule, if it is checked out.
-func (r *Repository) addSubmodule(ctx context.Context, tree fstest.MapFS, local, name, commit string, also []string) error {
+func (r *Repository) addSubmodule(ctx context.Context, tree fstest.MapFS, local, name, commit string, read func(string) bool) error {
 	sub, err := Open(ctx, filepath.Join(r.dir, filepath.FromSlash(local)))
 	if err != nil || sub.prefix != "" { // the folder is gone, or empty and so a part of r itself
 		return nil
@@ -90,7 +114,7 @@ func (r *Repository) addSubmodule(ctx context.Context, tree fstest.MapFS, local,
 	if _, err := sub.Commit(ctx, commit); err != nil {
 		return fmt.Errorf("the submodule %s doesn't contain the commit that this revision needs: %w", local, err)
 	}
-	return sub.addTree(ctx, tree, name, commit, also)
+	return sub.addTree(ctx, tree, name, commit, read)
 }
 
 // blobs reads the contents of objects in one run of git.
