@@ -271,8 +271,8 @@ func (s *builder) headingAnchor(d *corpus.Document, sec *parse.Section) string {
 func (s *builder) linkedFrom(d *corpus.Document, url string) []row {
 	var out []row
 	seen := map[*corpus.Document]bool{d: true}
-	for _, ref := range s.corpus.ReferencesTo(d) {
-		if !seen[ref.From] {
+	for _, ref := range s.links()[d] {
+		if ref.Applies == nil && !seen[ref.From] {
 			seen[ref.From] = true
 			out = append(out, row{Text: s.titleFrom(ref.From, d.Domain), URL: relative(url, s.documentURL(ref.From), "")})
 		}

@@ -286,15 +286,15 @@ func (s *builder) depends(p *corpus.Principle, url string) []dependency {
 		}
 	}
 	var through []*corpus.Document
-	for _, ref := range s.corpus.Citations(p) {
-		if ref.Role == corpus.InHeader {
+	for _, ref := range s.links()[p.Domain.First] {
+		if ref.Applies == p {
 			add(&applied, ref.From)
 			through = append(through, ref.From)
 		}
 	}
 	for _, d := range through {
-		for _, ref := range s.corpus.ReferencesTo(d) {
-			if ref.From.Domain != nil && ref.From.Domain != p.Domain && ref.Role == corpus.InHeader {
+		for _, ref := range s.links()[d] {
+			if ref.From.Domain != nil && ref.From.Domain != p.Domain && ref.InHeader && ref.Applies == nil {
 				add(&reached, ref.From)
 			}
 		}

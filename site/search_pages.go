@@ -25,7 +25,7 @@ var clientFiles embed.FS
 // the search to a sink.
 func (s *builder) searchFiles(index *search.Index, sink Sink) error {
 	s.addDocuments(index, s.otherDocuments()...)
-	for _, shard := range index.Shards() {
+	for shard := range index.Shards() {
 		if err := sink(shardURL(shard), contentWriter(shard.Script())); err != nil {
 			return err
 		}

@@ -74,7 +74,7 @@ func runClient(t *testing.T, x *search.Index, texts, queries []string) searchtes
 	if err != nil {
 		t.Fatal(err)
 	}
-	return searchtest.Run(t, client, x.Shards(), "search/testdata/client.js", texts, queries)
+	return searchtest.Run(t, client, slices.Collect(x.Shards()), "search/testdata/client.js", texts, queries)
 }
 
 // TestClientCases holds the client to the table of cases.
@@ -191,7 +191,7 @@ func TestJudgedQueries(t *testing.T) {
 func measureAnswers(t *testing.T, x *search.Index, queries []string, answers []searchtest.Answer) {
 	t.Helper()
 	sizes := map[string]int{}
-	for _, s := range x.Shards() {
+	for s := range x.Shards() {
 		sizes[s.Name+".js"] = gzipped(s.Script())
 	}
 	var firsts []int
@@ -217,7 +217,7 @@ func TestSearchBudgets(t *testing.T) {
 	}
 	x, text := ownIndex(t)
 	total := 0
-	for _, s := range x.Shards() {
+	for s := range x.Shards() {
 		total += gzipped(s.Script())
 	}
 	share := float64(total) / float64(text)

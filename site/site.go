@@ -108,6 +108,7 @@ type plan struct {
 	items      func() []*review.Item
 	asked      func() map[*corpus.Document][]*review.Item
 	alphabet   func() []indexEntry
+	links      func() map[*corpus.Document][]corpus.Link
 	checkIDs   func() map[*corpus.Document]string
 	cards      sync.Map // by principle
 	shells     sync.Map // by shellKey
@@ -147,6 +148,7 @@ type Site struct {
 func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	s := &builder{plan: &plan{
 		corpus: c, options: o, fsys: fsys,
+		links:      sync.OnceValue(c.Links),
 		addresses:  c.Addresses(),
 		outlines:   make(map[*corpus.Document]func() *outline, len(c.Documents)),
 		identified: make(map[*corpus.Document]func() *identified, len(c.Documents)),
@@ -198,7 +200,7 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 		}
 	}
 	s.claimed = nil
-	site.shards = sync.OnceValue(func() []search.Shard { return s.searchIndex().Shards() })
+	site.shards = sync.OnceValue(func() []search.Shard { return slices.Collect(s.searchIndex().Shards()) })
 	return site, nil
 }
 

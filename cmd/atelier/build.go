@@ -60,7 +60,7 @@ func (a *app) build(ctx context.Context, b build) error {
 	defer stop()
 	shown.begin("reading the corpus")
 	a.publishes = true
-	heapGoal.Store(buildHeap)
+	memoryGoal.Store(buildMemory)
 	in := check.Inspect(rules.All(), nil)
 	in.Unnamed, in.CountInfos = !a.hasBaseline(), true
 	o, err := a.openWith(ctx, &corpus.Loader{Part: in.Part, Limit: buildAtOnce, ForSite: true})

@@ -26,9 +26,8 @@ const (
 )
 
 func main() {
-	if os.Getenv("GOGC") == "" {
-		heapGoal.Store(usualHeap)
-		paceGC(struct{}{})
+	if os.Getenv("GOGC") == "" && os.Getenv("GOMEMLIMIT") == "" {
+		paceGC()
 	}
 	os.Exit(interruptible(&environment{
 		args: os.Args[1:], stdin: os.Stdin, stdout: os.Stdout, stderr: os.Stderr, getenv: os.Getenv,

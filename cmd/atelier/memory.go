@@ -17,27 +17,34 @@ const (
 	buildAtOnce = 12 << 20
 )
 
-// The heap sizes in bytes that commands try to stay below.
+// The memory in bytes that commands try to stay below.
 const (
-	usualHeap = 145 << 20
-	buildHeap = 480 << 20
+	usualMemory = 175 << 20
+	buildMemory = 550 << 20
 )
 
-// heapGoal is the heap size for the running command.
-var heapGoal atomic.Int64
+// memoryGoal is the memory for the running command.
+var memoryGoal atomic.Int64
 
-// paceGC lets garbage fill the room below heapGoal, because collecting it earlier only costs
-// time. It runs again after each collection. Unlike a memory limit, it gives way if the
-// data in use doesn't fit.
-func paceGC(struct{}) {
+// paceGC lets garbage fill the room below memoryGoal, because collecting it earlier only costs
+// time.
+func paceGC() {
+	memoryGoal.Store(usualMemory)
+	debug.SetGCPercent(400)
+	limitMemory(struct{}{})
+}
+
+// limitMemory sets the memory limit, now and after each collection. If the data in use comes
+// close to the goal, the limit gives way. Otherwise, the collector would run all the time.
+func limitMemory(struct{}) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
-	percent := 100
-	if used, goal := int64(live[0].Value.Uint64())+1, heapGoal.Load(); used < goal {
-		percent = int(min(max(100*(goal-used)/used, 25), 400))
+	limit := memoryGoal.Load()
+	if used := int64(live[0].Value.Uint64()); used > limit*2/3 {
+		limit = 2 * used
 	}
-	debug.SetGCPercent(percent)
-	runtime.AddCleanup(new(*byte), paceGC, struct{}{})
+	debug.SetMemoryLimit(limit)
+	runtime.AddCleanup(new(*byte), limitMemory, struct{}{})
 }
 
 // untilUnchanged runs a command again if somebody saved a document between two reads of it.

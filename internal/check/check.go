@@ -207,6 +207,7 @@ func (in *Inspection) run(c *corpus.Corpus, rules []*Rule, pattern *Pass) []*dia
 	var found []*diag.Diagnostic
 	for _, rule := range rules {
 		found = append(found, in.found[rule]...)
+		delete(in.found, rule)
 		delete(in.kept, rule)
 	}
 	for _, d := range found {

@@ -21,10 +21,11 @@ type AnnotatedSection struct {
 	principle *Principle
 }
 
-// index builds the inverse index: references in order of path and offset, what documents of
-// domains say in the order of the manifest. What stands in generated blocks, and the headings
-// and register rows that define something, are no citations; of a link by label the use is
-// one, and the definition is not.
+// isCitation reports whether a reference is neither generated nor a definition.
+func (r *Reference) isCitation() bool { return !r.Generated && r.Role != Defines && !r.definesLabel }
+
+// index builds the inverse index. References are sorted by path and offset. Violations and
+// sections are in the order of the manifest.
 func (c *Corpus) index() *inverse {
 	v := &inverse{
 		principles: map[*Principle][]*Reference{}, cores: map[*Core][]*Reference{}, documents: map[*Document][]*Reference{},
@@ -32,7 +33,7 @@ func (c *Corpus) index() *inverse {
 		violations: map[*Principle][]*Violation{}, sections: map[*Principle][]*AnnotatedSection{},
 	}
 	for _, ref := range c.References {
-		if !ref.Generated && ref.Role != Defines && !ref.definesLabel {
+		if ref.isCitation() {
 			v.add(ref)
 		}
 	}
@@ -145,6 +146,46 @@ func (c *Corpus) DerivedFrom(core *Core) []*Principle {
 					break
 				}
 			}
+		}
+	}
+	return out
+}
+
+// A Link says that a document refers to another one, however often. Links are known for
+// closed documents too.
+type Link struct {
+	From, To *Document
+	// Applies is the principle of To that the derivation header names, or nil if the link
+	// is to the document.
+	Applies  *Principle
+	InHeader bool
+}
+
+// links returns the links of a document, each once.
+func (d *Document) links() []Link {
+	if d.outline != nil && d.outline.links != nil {
+		return d.outline.links
+	}
+	out, seen := []Link{}, map[Link]bool{}
+	for _, ref := range d.References {
+		l := Link{d, ref.Target, ref.Principle, ref.Role == InHeader}
+		if l.Applies != nil {
+			l.To = l.Applies.Domain.First
+		}
+		named := ref.Core != nil || ref.Kind == ToID || ref.Kind == ToAntiPattern || l.Applies != nil && !l.InHeader
+		if !named && l.To != nil && ref.isCitation() && !seen[l] {
+			out, seen[l] = append(out, l), true
+		}
+	}
+	return out
+}
+
+// Links returns the links of all documents by their target, sorted by their source.
+func (c *Corpus) Links() map[*Document][]Link {
+	out := map[*Document][]Link{}
+	for _, d := range c.Documents {
+		for _, l := range d.links() {
+			out[l.To] = append(out[l.To], l)
 		}
 	}
 	return out

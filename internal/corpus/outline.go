@@ -14,6 +14,7 @@ type outline struct {
 	parsed *parse.Document
 	resolved
 	counts Counts
+	links  []Link
 }
 
 // close replaces what is known about an open document with its outline.
@@ -22,7 +23,7 @@ func (c *Corpus) close(d *Document) {
 		o := d.Outline(c.closed.forSite)
 		d.outline = &outline{parsed: o.Document, counts: d.Counts()}
 		if c.closed.forSite {
-			d.outline.keepBacklinks(d, o)
+			d.outline.keepBacklinks(c, d, o)
 		}
 	}
 	if c.closed.violations && d.outline.Violations == nil {
@@ -107,17 +108,17 @@ func (v *Violation) Opened() *Violation {
 }
 
 // keepBacklinks keeps what pages about other documents, principles, ids, and phases show.
-func (o *outline) keepBacklinks(d *Document, parsed parse.Outline) {
-	o.Applied, o.Requirements = d.Applied, d.Requirements
+func (o *outline) keepBacklinks(c *Corpus, d *Document, parsed parse.Outline) {
+	o.Applied, o.Requirements, o.links = d.Applied, d.Requirements, slices.Clone(d.links())
 	for _, ref := range d.References {
-		if ref.Core != nil || ref.Principle != nil && ref.Principle.Domain == d.Domain && ref.Role != InHeader {
-			continue // most references; no page lists them
-		}
-		own := ref.detached()
-		if ref.Kind == ToID || ref.Kind == ToAntiPattern {
+		switch {
+		case ref.Kind == ToID || ref.Kind == ToAntiPattern:
+			own := ref.detached()
 			own.Mention = parsed.Mention(ref.Mention)
+			o.References = append(o.References, own)
+		case !c.Divided() && ref.Target != nil && ref.Target.Domain != nil && ref.Target.Domain != d.Domain: // the page of domains counts them
+			o.References = append(o.References, ref.detached())
 		}
-		o.References = append(o.References, own)
 	}
 	for _, s := range d.annotated {
 		o.annotated = append(o.annotated, &AnnotatedSection{d, parsed.Section(s.Section), s.principle})

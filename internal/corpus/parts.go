@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -37,13 +38,13 @@ func (c *Corpus) mayDefine(d *Document) bool {
 	return c.Config.DomainOf(d.Path) != "" && c.inCollection(d.Path)
 }
 
-// partSize is the number of bytes of text at which a part is full. A part needs about ten
-// times as much memory.
-const partSize = 256 << 10
+// partSize returns the number of bytes of text at which a part is full. Each processor gets
+// a few documents.
+func partSize() int64 { return int64(min(runtime.GOMAXPROCS(0), 8)) * (128 << 10) }
 
 // inParts loads a corpus a few domains at a time, and what is outside of domains last.
 func (l *Loader) inParts(ctx context.Context, c *Corpus) error {
-	c.closed = &closedFacts{partSize: min(l.Limit, partSize), forSite: l.ForSite, unregistered: map[ReferenceKind]bool{}}
+	c.closed = &closedFacts{partSize: min(l.Limit, partSize()), forSite: l.ForSite, unregistered: map[ReferenceKind]bool{}}
 	outside, err := c.defineClosed(ctx)
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -53,17 +54,21 @@ func quote(text string) string {
 }
 
 // Shards are all scripts of the index, the directory first. You can't add pages afterward.
-func (x *Index) Shards() []Shard {
+func (x *Index) Shards() iter.Seq[Shard] {
 	x.finished.Do(x.finish)
-	terms, firsts := x.termShards()
-	var texts []Shard
-	for at := range slices.Chunk(x.units, unitsPerShard) {
-		texts = append(texts, Shard{"u" + strconv.Itoa(len(texts)), unitShard(at)})
+	return func(yield func(Shard) bool) {
+		terms, firsts := x.termShards()
+		for _, shard := range slices.Concat([]Shard{{"index", x.directory(firsts)}}, terms, []Shard{{"spelling", x.spellingShard()}}) {
+			if !yield(shard) {
+				return
+			}
+		}
+		for i := 0; i < len(x.units); i += unitsPerShard {
+			if !yield(Shard{"u" + strconv.Itoa(i/unitsPerShard), unitShard(x.units[i:min(i+unitsPerShard, len(x.units))])}) {
+				return
+			}
+		}
 	}
-	out := []Shard{{"index", x.directory(firsts)}}
-	out = append(out, terms...)
-	out = append(out, texts...)
-	return append(out, Shard{"spelling", x.spellingShard()})
 }
 
 // directory is, line by line: the first term of each shard; in bits the units of a
