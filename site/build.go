@@ -35,7 +35,7 @@ func (s *Site) Each(ctx context.Context, sink Sink) error {
 	}
 	model := r.file(corpus.ModelFile, func(w io.Writer) error { return s.builder.model(ctx, w) })
 	if c.Closed() {
-		s.builder.checkIDs() // made from open documents, the items would keep them in memory
+		s.builder.asked() // made from open documents, the items would keep them in memory
 	}
 	index := s.builder.newSearch()
 	for _, domains := range c.Parts() {

@@ -97,7 +97,7 @@ func (g gallery) size(d *corpus.Domain) int {
 	for _, doc := range d.Documents {
 		switch g.word {
 		case "violation":
-			n += len(doc.StatedViolations())
+			n += doc.Counts().Stated
 		case "example":
 			n += doc.Counts().Code
 		default:

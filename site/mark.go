@@ -40,7 +40,7 @@ func (s *builder) marksOf(d *corpus.Document) []*markTarget {
 		}
 		span := ref.Span
 		if ref.Principle != nil || ref.Core != nil {
-			span = s.withTitle(span, m, ref.Claim)
+			span = s.withTitle(span, m, ref.Claim())
 		}
 		out = append(out, &markTarget{Span: span, ref: ref, label: s.label(ref, span)})
 	}

@@ -287,7 +287,7 @@ func (s *builder) depends(p *corpus.Principle, url string) []dependency {
 	}
 	var through []*corpus.Document
 	for _, ref := range s.links()[p.Domain.First] {
-		if ref.Applies == p {
+		if ref.Applies == p && !slices.Contains(through, ref.From) {
 			add(&applied, ref.From)
 			through = append(through, ref.From)
 		}

@@ -37,7 +37,7 @@ func (s *plan) checkID(d *corpus.Document) string { return s.checkIDs()[d] }
 func (s *plan) newCheckIDs() map[*corpus.Document]string {
 	out, taken := map[*corpus.Document]string{}, map[string]bool{"A-main": true, "A-menu": true, "A-quick": true}
 	for _, d := range s.corpus.Documents {
-		if len(s.asked()[d]) == 0 {
+		if d.Counts().Stated == 0 && (d.Domain == nil || d != d.Domain.First || len(s.asked()[d]) == 0) {
 			continue
 		}
 		wanted := "A-" + parse.Slug(strings.TrimSuffix(strings.ReplaceAll(d.Path, "/", "-"), ".md"))

@@ -19,8 +19,9 @@ const (
 
 // The memory in bytes that commands try to stay below.
 const (
-	usualMemory = 175 << 20
-	buildMemory = 550 << 20
+	usualMemory   = 175 << 20
+	buildMemory   = 550 << 20
+	previewMemory = 1 << 30 // all documents stay open
 )
 
 // memoryGoal is the memory for the running command.

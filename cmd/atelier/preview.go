@@ -50,6 +50,7 @@ func (p *preview) find() error {
 	if p.dir, err = filepath.Abs(dir); err != nil {
 		return err
 	}
+	memoryGoal.Store(previewMemory)
 	p.config.Store(config.Default())
 	p.history.Store(&history{})
 	p.changes = make(chan struct{}, 1)

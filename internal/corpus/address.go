@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -107,7 +108,14 @@ func (c *Corpus) HasDocumentAt(page string) bool { return c.Document(MarkdownTwi
 func MarkdownTwin(page string) string { return strings.TrimSuffix(page, path.Ext(page)) + ".md" }
 
 // FoldPath is a path as a file system sees it that ignores case and composes letters.
-func FoldPath(p string) string { return norm.NFC.String(strings.ToLower(p)) }
+func FoldPath(p string) string {
+	for i := range len(p) {
+		if c := p[i]; 'A' <= c && c <= 'Z' || c >= utf8.RuneSelf {
+			return norm.NFC.String(strings.ToLower(p))
+		}
+	}
+	return p
+}
 
 // DomainKey is a short name of a domain: its name, or its folder where two
 // collections have a domain of one name.

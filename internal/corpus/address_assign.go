@@ -3,6 +3,7 @@ package corpus
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -99,10 +100,7 @@ type AddressClash struct {
 func (c *Corpus) Addresses() *Addresses {
 	t := &Addresses{Indexes: c.indexPages(), documents: map[*Document]string{}, files: map[string]string{}, taken: map[string]string{}, folders: map[string]bool{}}
 	t.reserve(c)
-	for name := range t.taken {
-		t.reserved = append(t.reserved, name)
-	}
-	slices.Sort(t.reserved)
+	t.reserved = slices.Collect(maps.Keys(t.taken))
 	t.assignDocuments(c)
 	for _, name := range c.linkedFiles() {
 		got, by := t.place(name, "-file", "", name)
@@ -156,7 +154,7 @@ func (t *Addresses) Clashes() []AddressClash { return t.clashes }
 
 // Reserved are the addresses of the site's own pages and files, folded and sorted,
 // beside those in the folders of the search and the previews.
-func (t *Addresses) Reserved() []string { return t.reserved }
+func (t *Addresses) Reserved() []string { return slices.Sorted(slices.Values(t.reserved)) }
 
 // reserve claims the addresses of the site's own.
 func (t *Addresses) reserve(c *Corpus) {
@@ -269,7 +267,7 @@ func (t *Addresses) place(wanted, suffix, twin, what string) (got, by string) {
 func (t *Addresses) claim(name, what string) {
 	name = FoldPath(name)
 	t.taken[name] = what
-	for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
+	for dir := path.Dir(name); dir != "." && !t.folders[dir]; dir = path.Dir(dir) {
 		t.folders[dir] = true
 	}
 }

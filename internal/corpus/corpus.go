@@ -44,8 +44,7 @@ type Corpus struct {
 	Cores []*Core
 	// HasCores says that the corpus uses core principles: a document defines them, or the text of a
 	// principle or a trace table names them.
-	HasCores   bool
-	coreTitles []title
+	HasCores bool
 	// Manifest is nil where the corpus has none.
 	Manifest *Manifest
 	// State is the file of the phase that work is at, phase.json, or nil.
@@ -103,6 +102,8 @@ type Document struct {
 	// wrong name.
 	SchemaTables, NearTables []*Table
 	marks                    func() marks // [marksOf], made when a link needs it
+	// titles are those of the principles that it defines. If a number exists twice, the first counts.
+	titles []title
 	resolved
 	outline *outline               // nil unless the document was closed before
 	again   func() *parse.Document // parses the text again; nil while the text is in memory
@@ -132,6 +133,8 @@ type resolved struct {
 	OtherReferences []*Reference
 	// Applied are the primary principles of its derivation header.
 	Applied   []*Principle
+	counts    Counts
+	links     []Link
 	annotated []*AnnotatedSection
 	phases    []*PhaseMention
 	byMention []*Reference // as Mentions
@@ -170,9 +173,6 @@ type Domain struct {
 	// Trace is its trace table, or nil.
 	Trace    *Trace
 	byNumber map[int]*Principle
-	// titles are those of the principles that a citation can mean: of those with
-	// the same number the first.
-	titles []title
 }
 
 // Principle is the principle of that number, or nil.

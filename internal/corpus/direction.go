@@ -42,7 +42,7 @@ func (c *Corpus) Crossings() []Crossing {
 // links have no direction.
 func (c *Corpus) FolderOf(d *Document) string {
 	switch {
-	case d.Domain != nil && d.Domain.Path == path.Dir(d.Domain.First.Path):
+	case d.Domain != nil && (d.Domain.Path == "." || inFolder(d.Domain.First.Path, d.Domain.Path)):
 		return d.Domain.Path
 	case d == c.Core:
 		return path.Dir(d.Path)

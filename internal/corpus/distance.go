@@ -1,14 +1,17 @@
 package corpus
 
-import "strings"
+import (
+	"unicode"
+	"unicode/utf8"
+)
 
 // EditDistance is the Levenshtein distance of two strings without regard to case,
 // in runes; more than bound where it exceeds it.
 func EditDistance(a, b string, bound int) int {
-	ra, rb := []rune(strings.ToLower(a)), []rune(strings.ToLower(b))
-	if len(ra)-len(rb) > bound || len(rb)-len(ra) > bound {
+	if more := utf8.RuneCountInString(a) - utf8.RuneCountInString(b); more > bound || -more > bound {
 		return bound + 1
 	}
+	ra, rb := appendLower(make([]rune, 0, 64), a), appendLower(make([]rune, 0, 64), b)
 	// What both start and end with costs nothing; paths share much.
 	for len(ra) > 0 && len(rb) > 0 && ra[0] == rb[0] {
 		ra, rb = ra[1:], rb[1:]
@@ -16,9 +19,9 @@ func EditDistance(a, b string, bound int) int {
 	for len(ra) > 0 && len(rb) > 0 && ra[len(ra)-1] == rb[len(rb)-1] {
 		ra, rb = ra[:len(ra)-1], rb[:len(rb)-1]
 	}
-	row := make([]int, len(rb)+1)
-	for j := range row {
-		row[j] = j
+	row := make([]int, 0, 64)
+	for j := range len(rb) + 1 {
+		row = append(row, j)
 	}
 	for i, ca := range ra {
 		previous := row[0]
@@ -38,4 +41,11 @@ func EditDistance(a, b string, bound int) int {
 		}
 	}
 	return row[len(rb)]
+}
+
+func appendLower(runes []rune, text string) []rune {
+	for _, r := range text {
+		runes = append(runes, unicode.ToLower(r))
+	}
+	return runes
 }

@@ -151,7 +151,7 @@ func (c *Corpus) DerivedFrom(core *Core) []*Principle {
 	return out
 }
 
-// A Link says that a document refers to another one, however often. Links are known for
+// A Link says that a document refers to another one. Links are known for
 // closed documents too.
 type Link struct {
 	From, To *Document
@@ -161,30 +161,25 @@ type Link struct {
 	InHeader bool
 }
 
-// links returns the links of a document, each once.
-func (d *Document) links() []Link {
-	if d.outline != nil && d.outline.links != nil {
-		return d.outline.links
-	}
-	out, seen := []Link{}, map[Link]bool{}
+// readLinks finds the links of a document. A link can be listed more than once.
+func (d *Document) readLinks() {
 	for _, ref := range d.References {
 		l := Link{d, ref.Target, ref.Principle, ref.Role == InHeader}
 		if l.Applies != nil {
 			l.To = l.Applies.Domain.First
 		}
 		named := ref.Core != nil || ref.Kind == ToID || ref.Kind == ToAntiPattern || l.Applies != nil && !l.InHeader
-		if !named && l.To != nil && ref.isCitation() && !seen[l] {
-			out, seen[l] = append(out, l), true
+		if !named && l.To != nil && ref.isCitation() && (len(d.links) == 0 || d.links[len(d.links)-1] != l) {
+			d.links = append(d.links, l)
 		}
 	}
-	return out
 }
 
 // Links returns the links of all documents by their target, sorted by their source.
 func (c *Corpus) Links() map[*Document][]Link {
 	out := map[*Document][]Link{}
 	for _, d := range c.Documents {
-		for _, l := range d.links() {
+		for _, l := range d.links {
 			out[l.To] = append(out[l.To], l)
 		}
 	}

@@ -49,7 +49,7 @@ func (c *Corpus) define(paths []string) {
 	if c.Core != nil {
 		for _, def := range c.Core.Cores {
 			c.Cores = append(c.Cores, &Core{Definition: def, Document: c.Core})
-			c.coreTitles = addTitle(c.coreTitles, def)
+			c.Core.titles = addTitle(c.Core.titles, def)
 		}
 	}
 	c.readManifest()
@@ -249,7 +249,7 @@ func (d *Domain) readPrinciples() {
 // bindPrinciples gives each principle its definition in the document, which may be an outline.
 // A Principle keeps its address when the document is opened or closed.
 func (d *Domain) bindPrinciples() {
-	d.titles = nil
+	d.First.titles = nil
 	for i, def := range d.First.Document.Principles {
 		if i == len(d.Principles) {
 			anchor := strings.ToLower(def.ID)
@@ -258,7 +258,7 @@ func (d *Domain) bindPrinciples() {
 		p := d.Principles[i]
 		p.Definition = def
 		if d.byNumber[def.Number] = cmp.Or(d.byNumber[def.Number], p); d.byNumber[def.Number] == p {
-			d.titles = addTitle(d.titles, def)
+			d.First.titles = addTitle(d.First.titles, def)
 		}
 	}
 }

@@ -13,15 +13,13 @@ import (
 type outline struct {
 	parsed *parse.Document
 	resolved
-	counts Counts
-	links  []Link
 }
 
 // close replaces what is known about an open document with its outline.
 func (c *Corpus) close(d *Document) {
 	if d.outline == nil {
 		o := d.Outline(c.closed.forSite)
-		d.outline = &outline{parsed: o.Document, counts: d.Counts()}
+		d.outline = &outline{parsed: o.Document, resolved: resolved{counts: d.counts}}
 		if c.closed.forSite {
 			d.outline.keepBacklinks(c, d, o)
 		}
@@ -109,7 +107,7 @@ func (v *Violation) Opened() *Violation {
 
 // keepBacklinks keeps what pages about other documents, principles, ids, and phases show.
 func (o *outline) keepBacklinks(c *Corpus, d *Document, parsed parse.Outline) {
-	o.Applied, o.Requirements, o.links = d.Applied, d.Requirements, slices.Clone(d.links())
+	o.Applied, o.Requirements, o.links = d.Applied, d.Requirements, slices.Clone(d.links)
 	for _, ref := range d.References {
 		switch {
 		case ref.Kind == ToID || ref.Kind == ToAntiPattern:
@@ -131,7 +129,7 @@ func (o *outline) keepBacklinks(c *Corpus, d *Document, parsed parse.Outline) {
 // detached returns a copy of a reference that shares no memory with its document.
 func (r *Reference) detached() *Reference {
 	own := *r
-	own.Mention, own.Link, own.Claim, own.MissingIDs, own.Anchor, own.Suggestion = nil, nil, nil, nil, "", ""
+	own.Mention, own.Link, own.MissingIDs, own.Anchor, own.Suggestion = nil, nil, nil, "", ""
 	own.Text = strings.Clone(r.Text)
 	if r.Target == nil {
 		own.Path = strings.Clone(r.Path)
@@ -153,10 +151,9 @@ type Counts struct {
 const DiagramLanguage = "mermaid"
 
 // Counts returns the counts of a document, which may be closed.
-func (d *Document) Counts() Counts {
-	if d.outline != nil {
-		return d.outline.counts
-	}
+func (d *Document) Counts() Counts { return d.counts }
+
+func (d *Document) count() Counts {
 	n := Counts{Rows: len(d.Violations), Stated: len(d.StatedViolations()), Code: len(d.Fences)}
 	for _, f := range d.Fences {
 		if f.Language == DiagramLanguage {

@@ -89,9 +89,6 @@ type resolver struct {
 	guesses guesses                   // comparisons left for that
 
 	lost []*Reference // those to a path that is gone
-	// contributors is the list that the all-contributors bot writes. Its links "#code-name"
-	// only carry a tooltip, and lead nowhere.
-	contributors source.Span
 }
 
 // resolve resolves the references of documents in parallel. Each resolver writes only to its
@@ -123,10 +120,6 @@ func (c *Corpus) collect() {
 func (r *resolver) document() {
 	d := r.d
 	d.resolved = resolved{}
-	if start := strings.Index(d.File.Text, "<!-- ALL-CONTRIBUTORS-LIST:START"); start >= 0 {
-		length := strings.Index(d.File.Text[start:], "<!-- ALL-CONTRIBUTORS-LIST:END")
-		r.contributors = source.Span{Start: start, End: start + max(0, length)}
-	}
 	d.byMention = make([]*Reference, len(d.Mentions))
 	if n := len(d.Links) + len(d.LinkDefs) + len(d.HTMLLinks); n > 0 {
 		d.byLink = make(map[*parse.Link]*Reference, n)
@@ -142,7 +135,6 @@ func (r *resolver) document() {
 		if ref.Span == (source.Span{}) {
 			ref.Span, ref.Text = m.Span, m.Text
 		}
-		ref.Claim = r.c.claimOf(ref)
 		ref.Role = r.role(m.Block, m)
 		ref.Generated = m.Block.Generated
 		d.byMention[i] = ref
@@ -164,6 +156,10 @@ func (r *resolver) document() {
 	slices.SortStableFunc(d.References, func(a, b *Reference) int { return a.Span.Start - b.Span.Start })
 	d.readViolations()
 	d.readApplied()
+	if r.c.closed == nil || r.c.closed.forSite {
+		d.readLinks()
+	}
+	d.counts = d.count()
 }
 
 // otherLink resolves a link that the site does not show as one.
@@ -384,7 +380,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 	if m.Prefix != "" {
 		domain = r.c.domainWith(m, domain)
 	}
-	if domain == nil || len(domain.Principles) == 0 || ref.Text == "" && namesOtherThing(m) && !r.strict(m, domain.titles) {
+	if domain == nil || len(domain.Principles) == 0 || ref.Text == "" && namesOtherThing(m) && !r.strict(m, domain.First.titles) {
 		return nil
 	}
 	ref.Domain = domain
@@ -393,7 +389,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 		ref.Principle, ref.Status, ref.Anchor = p, Resolved, p.Anchor()
 		return ref
 	}
-	if !r.strict(m, domain.titles) && ref.Span == (source.Span{}) && !r.looksCited(m, len(domain.Principles)) {
+	if !r.strict(m, domain.First.titles) && ref.Span == (source.Span{}) && !r.looksCited(m, len(domain.Principles)) {
 		return nil
 	}
 	ref.Status, ref.Fault = Dangling, NoAnchor
@@ -401,7 +397,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 }
 
 func (r *resolver) core(m *parse.Mention) *Reference {
-	if r.notCitation(m) || !r.c.HasCores || namesOtherThing(m) && !r.strict(m, r.c.coreTitles) {
+	if r.notCitation(m) || !r.c.HasCores || namesOtherThing(m) && !r.strict(m, r.c.Core.titles) {
 		return nil
 	}
 	ref := &Reference{Kind: ToCore}
@@ -414,7 +410,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 		ref.Core, ref.Status, ref.Anchor = core, Resolved, core.Anchor()
 		return ref
 	}
-	if !r.strict(m, r.c.coreTitles) && !r.looksCited(m, len(r.c.Cores)) {
+	if !r.strict(m, r.c.Core.titles) && !r.looksCited(m, len(r.c.Cores)) {
 		return nil
 	}
 	ref.Status, ref.Fault = Dangling, NoAnchor

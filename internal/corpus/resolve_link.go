@@ -113,7 +113,7 @@ func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 // isControl reports whether a link "#…" runs a script or only carries a tooltip, so that it
 // needs no anchor.
 func (r *resolver) isControl(l *parse.Link) bool {
-	return r.contributors.Contains(l.Span.Start) || l.Kind == parse.HTMLLink && strings.Contains(r.d.File.Slice(l.Whole), "onclick=")
+	return r.d.Contributors.Contains(l.Span.Start) || l.Kind == parse.HTMLLink && strings.Contains(r.d.File.Slice(l.Whole), "onclick=")
 }
 
 // pathOf is the path of a destination, without query and fragment and decoded.
@@ -139,7 +139,7 @@ func (r *resolver) fullPath(name string) string {
 	if strings.HasPrefix(name, "/") {
 		return path.Clean("." + path.Clean(name))
 	}
-	return path.Join(path.Dir(r.d.Path), strings.ReplaceAll(name, "\\", "/"))
+	return path.Clean(r.d.Path[:strings.LastIndexByte(r.d.Path, '/')+1] + strings.ReplaceAll(name, "\\", "/"))
 }
 
 // linkTarget finds the file or folder of a Markdown link. Unlike a path in a

@@ -35,13 +35,15 @@ func addTitle(titles []title, def *parse.Definition) []title {
 	return append(titles, title{def.Number, def.Title})
 }
 
-// claimOf is the claim of a citation by number.
-func (c *Corpus) claimOf(ref *Reference) *Claim {
-	switch m := ref.Mention; {
-	case m.Kind == parse.PrincipleMention && ref.Domain != nil:
-		return claim(m, ref.Domain.titles)
-	case m.Kind == parse.CoreMention:
-		return claim(m, c.coreTitles)
+// Claim returns the title that a citation gives after its number. It returns nil if a remark
+// or nothing follows.
+func (r *Reference) Claim() *Claim {
+	switch m := r.Mention; {
+	case m == nil:
+	case m.Kind == parse.PrincipleMention && r.Domain != nil:
+		return claim(m, r.Domain.First.titles)
+	case m.Kind == parse.CoreMention && r.Target != nil:
+		return claim(m, r.Target.titles)
 	}
 	return nil
 }
@@ -151,6 +153,9 @@ func following(m *parse.Mention) (text string, start int, whole bool) {
 // to case and to the kind and number of spaces, and 0 where text does not start
 // with it or goes on within a word.
 func prefixFold(text, title string) int {
+	if text == "" || title == "" || text[0]|title[0] < utf8.RuneSelf && text[0]|0x20 != title[0]|0x20 {
+		return 0 // most titles differ in their first letter
+	}
 	i := 0
 	for _, want := range title {
 		if i >= len(text) {

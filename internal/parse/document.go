@@ -56,6 +56,9 @@ type Document struct {
 	RawHTML   []*RawHTML
 	HTMLTexts []HTMLText
 	html      map[int][]HTMLPiece // by the place of their nodes
+	// Contributors is the list that the all-contributors bot writes. Its links, such as
+	// "#code-name", only carry a tooltip.
+	Contributors source.Span
 	// Accidental are the lists and headings that nobody meant.
 	Accidental []AccidentalList
 	// OpenComments are the comments that lack their end, and BehindComments what

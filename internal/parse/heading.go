@@ -249,7 +249,7 @@ func (d *Document) owners(defs []*Definition) map[*Section]*Definition {
 // derivedCores are the cores in code spans of the sentences that say "derives
 // from", or "derive from" where the subject is a plural.
 func derivedCores(b *Block) []*Mention {
-	if indexFold(b.Prose.Text, "derive") < 0 {
+	if !slices.ContainsFunc(b.Mentions, func(m *Mention) bool { return m.Kind == CoreMention && m.InCode }) {
 		return nil // most blocks
 	}
 	var cores []*Mention

@@ -9,8 +9,12 @@ import (
 // Unseen returns a placeholder for a document that isn't parsed yet.
 func Unseen(path string) *Document { return newDocument(source.NewFile(path, nil)) }
 
-// summarize notes what an outline must know about paragraphs, tables, and code.
+// summarize notes what others often need to know about paragraphs, tables, and code.
 func (d *Document) summarize() {
+	if start := strings.Index(d.File.Text, "<!-- ALL-CONTRIBUTORS-LIST:START"); start >= 0 {
+		length := strings.Index(d.File.Text[start:], "<!-- ALL-CONTRIBUTORS-LIST:END")
+		d.Contributors = source.Span{Start: start, End: start + max(0, length)}
+	}
 	const shortestLead = 41
 	for _, b := range d.Blocks {
 		if b.Kind == ParagraphBlock && !b.Header && len(b.Prose.Text) >= shortestLead {

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"path"
 	"strings"
 
 	"atelier/internal/corpus"
@@ -16,6 +15,9 @@ func keyOf(name string) linkKey {
 	key := strings.TrimSuffix(strings.ToLower(name), ".md")
 	return linkKey(strings.TrimSuffix(key, "/first-principles"))
 }
+
+// folder returns the key of the folder above, or "".
+func (k linkKey) folder() linkKey { return k[:max(0, strings.LastIndexByte(string(k), '/'))] }
 
 // linkedPaths are the paths that a reference leads to: the one it resolves to
 // or is looked for at and, where that is a slip of the pen, the one that was
@@ -57,8 +59,8 @@ func (s *linkSet) add(ref *corpus.Reference) {
 	for _, name := range linkedPaths(ref) {
 		key := keyOf(name)
 		s.documents[key] = true
-		for dir := path.Dir(string(key)); dir != "." && dir != "/"; dir = path.Dir(dir) {
-			s.folders[linkKey(dir)] = true
+		for dir := key.folder(); dir != ""; dir = dir.folder() {
+			s.folders[dir] = true
 		}
 	}
 }
@@ -100,8 +102,8 @@ func (s *declaration) covers(name string) bool {
 	if s.documents[key] {
 		return true
 	}
-	for dir := string(key); dir != "." && dir != "/"; dir = path.Dir(dir) {
-		if s.domains[linkKey(dir)] {
+	for dir := key; dir != ""; dir = dir.folder() {
+		if s.domains[dir] {
 			return true
 		}
 	}

@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"slices"
+
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -141,9 +143,13 @@ func usesInBody(d *corpus.Document) *bodyUse {
 			}
 			use.name(p, ref)
 		}
-		// A wrong number with the right title is a fault of the number
-		// alone (principle/title-mismatch): the title counts as a use.
-		if p := titledPrinciple(ref); p != nil {
+	}
+	if h := d.Header; h != nil && !slices.ContainsFunc(applications(d, h), func(a application) bool { return !use.named[a.principle] }) {
+		return use
+	}
+	for _, ref := range d.References {
+		// The right title counts as a use, even if the number before it is wrong.
+		if p := titledPrinciple(ref); p != nil && !ref.Generated && ref.Role != corpus.InHeader {
 			use.name(p, ref)
 		}
 	}
@@ -174,7 +180,7 @@ func titledPrinciple(ref *corpus.Reference) *corpus.Principle {
 	if ref.Kind != corpus.ToPrinciple || ref.Mention.Kind != parse.PrincipleMention || ref.Domain == nil {
 		return nil
 	}
-	if claim := ref.Claim; claim != nil && claim.Of > 0 {
+	if claim := ref.Claim(); claim != nil && claim.Of > 0 {
 		return ref.Domain.Principle(claim.Of)
 	}
 	return nil

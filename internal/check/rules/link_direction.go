@@ -169,6 +169,9 @@ func keepPlacedLinks(p *check.Pass, crossings []corpus.Crossing) {
 // go back, if all of them would be right with the milestone of a neighbor: that is one typo,
 // and not a fault of each link. It is nil if there is no such row.
 func misplacedRow(c *corpus.Corpus, all []*placedLink) *diag.Diagnostic {
+	if !slices.ContainsFunc(all, (*placedLink).goesBack) {
+		return nil
+	}
 	links := map[*corpus.ManifestRow][]*placedLink{} // by the rows of both ends
 	back := map[*corpus.ManifestRow][]*placedLink{}
 	for _, l := range all {

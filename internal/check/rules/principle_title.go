@@ -175,7 +175,7 @@ func (b *titleBook) wrong(def *parse.Definition, refs []*corpus.Reference) (out 
 		return b.principles[text] != nil || len(stale) > 0 && stale[folded(text)] && (strings.Contains(text, " ") || text != strings.ToLower(text))
 	}
 	for _, ref := range prose {
-		claim := ref.Claim
+		claim := ref.Claim()
 		if _, possible := b.principles[corpus.WordAfter(ref.Mention)]; possible || len(stale) > 0 {
 			if longer := corpus.TitleAfter(ref.Mention, known); longer != nil && (claim == nil || len(longer.Text) > len(claim.Text)) {
 				claim = longer

@@ -62,7 +62,7 @@ func principleUndefined(p *check.Pass) {
 			continue
 		}
 		d := book.undefined(ref)
-		if claim := ref.Claim; claim != nil && claim.Of > 0 {
+		if claim := ref.Claim(); claim != nil && claim.Of > 0 {
 			// The title shows which number was meant, unless it is the start of a longer title.
 			id := ref.Domain.Principle(claim.Of).ID()
 			d.Suggest("cite "+id+", which has this title", ref.Mention.Span, id).SafeIf(!goesOn(ref.Mention.Block.Prose, claim))
