@@ -78,7 +78,7 @@ func exitCodes(c *cobra.Command) string {
 		line(exitFailure, "wrong usage")
 		return b.String()
 	}
-	line(exitFailure, "failed: wrong usage or configuration, unreadable folder, unknown\n       revision, or no document found")
+	line(exitFailure, "failed: wrong usage or configuration, unreadable folder, unknown\n       revision, or no documents found")
 	if !runs {
 		line(exitInterrupted, "interrupted")
 	}

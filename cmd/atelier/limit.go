@@ -28,7 +28,7 @@ func (o *opened) limit(args []string) (func(string) bool, error) {
 			return nil, err
 		}
 		if !o.holds(name) {
-			return nil, fmt.Errorf("no document found in %s", arg)
+			return nil, fmt.Errorf("no documents found in %s", arg)
 		}
 		prefixes = append(prefixes, name)
 	}

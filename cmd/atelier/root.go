@@ -190,10 +190,10 @@ func (a *app) loadWith(ctx context.Context, loader *corpus.Loader, dir string, r
 	}
 	c, err := loader.Load(ctx, source.RootFS(root), cfg)
 	if errors.Is(err, corpus.ErrNoDocuments) && cfg.Plain {
-		return nil, fmt.Errorf("no document found in %s: it has no Markdown files that git doesn't ignore. %s", dir, nextStep(dir, cfg))
+		return nil, fmt.Errorf("no documents found in %s: it has no Markdown files that git doesn't ignore. %s", dir, nextStep(dir, cfg))
 	}
 	if errors.Is(err, corpus.ErrNoDocuments) {
-		return nil, fmt.Errorf(`no document found in %s: nothing matches %s. To read all Markdown files, add collections: ["**/*.md"] to %s`,
+		return nil, fmt.Errorf(`no documents found in %s: nothing matches %s. To read all Markdown files, add collections: ["**/*.md"] to %s`,
 			dir, strings.Join(cfg.Collections, " or "), config.FileName)
 	}
 	if err != nil {

@@ -111,7 +111,7 @@ func (o *opened) corpusSince(ctx context.Context, rev string) (*corpus.Corpus, e
 
 // noDocumentsAt is the error for a revision without a corpus to compare with.
 func noDocumentsAt(rev string) error {
-	return fmt.Errorf("no document found at %s: the corpus didn't exist yet, or was in another folder", rev)
+	return fmt.Errorf("no documents found at %s: the corpus didn't exist yet, or was in another folder", rev)
 }
 
 // noneEmpty rejects flags with an empty value, which often comes from an unset shell

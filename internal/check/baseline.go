@@ -72,12 +72,12 @@ func ReadBaseline(name string, content []byte) (*Baseline, error) {
 		case errors.As(err, &kind):
 			err = fmt.Errorf("unexpected %s", kind.Value)
 		case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-			line, err = file.Line(len(strings.TrimSpace(file.Text))), errors.New("it ends too early")
+			line, err = file.Line(len(strings.TrimSpace(file.Text))), errors.New("unexpected end of file")
 		}
 		return nil, fmt.Errorf("%s:%d: invalid baseline: %w; %s", name, line, err, remedy)
 	}
 	if doc.Schema != 1 {
-		return nil, fmt.Errorf("%s has schema %d, but this version of atelier reads 1; %s", name, doc.Schema, remedy)
+		return nil, fmt.Errorf("%s has schema %d, but this version of atelier only supports schema 1; %s", name, doc.Schema, remedy)
 	}
 	return &Baseline{Entries: doc.Findings, File: file}, nil
 }

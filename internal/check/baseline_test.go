@@ -32,8 +32,8 @@ func TestBaselineForms(t *testing.T) {
 // way out.
 func TestBaselineFaults(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                                  "b.json:1: invalid baseline: it ends too early; to create a new one, run atelier baseline write",
-		"{\"schema\": 1, \"findings\": [\n": "b.json:1: invalid baseline: it ends too early",
+		"":                                  "b.json:1: invalid baseline: unexpected end of file; to create a new one, run atelier baseline write",
+		"{\"schema\": 1, \"findings\": [\n": "b.json:1: invalid baseline: unexpected end of file",
 		"[]":                                "b.json:1: invalid baseline: unexpected array",
 		"{\"schema\": 2}":                   "b.json has schema 2",
 		"{\"schema\": 1,\n\"nope\": 2}":     "b.json:2: invalid baseline: json: unknown field \"nope\"",

@@ -42,7 +42,7 @@ func currentNames(rules []*Rule, names []string) ([]string, error) {
 	for i, name := range names {
 		out[i], _ = Current(name)
 		if out[i] != "" && !known(rules, out[i]) {
-			return nil, fmt.Errorf("no rule or group is named %q%s", name, DidYouMean(name, ruleNames(rules)))
+			return nil, fmt.Errorf("unknown rule or group %q%s", name, DidYouMean(name, ruleNames(rules)))
 		}
 	}
 	return out, nil

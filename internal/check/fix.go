@@ -45,7 +45,7 @@ func Fix(ctx context.Context, fsys fs.FS, cfg *config.Config, all []*Rule, o Opt
 			return f, nil
 		}
 		if round == maxRounds {
-			return nil, fmt.Errorf("the fixes are not stable after %d rounds; nothing was written", maxRounds)
+			return nil, fmt.Errorf("the fixes still change the files after %d rounds, so nothing was written; run the command without --fix", maxRounds)
 		}
 		for path, list := range edits {
 			file := list[0].File

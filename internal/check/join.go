@@ -83,7 +83,7 @@ func joinFixes(group []*diag.Diagnostic) *diag.Fix {
 		if places == 1 {
 			fix.Title = d.Fix.Title
 		} else if fix.Title != d.Fix.Title {
-			fix.Title = "correct each place"
+			fix.Title = "fix each occurrence"
 		}
 		fix.Safe = fix.Safe && d.Fix.Safe
 		fix.Edits = append(fix.Edits, d.Fix.Edits...)

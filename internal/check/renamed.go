@@ -10,7 +10,7 @@ type formerName struct {
 	because string
 }
 
-const shownByCoverage = "the coverage page of the site shows what is still missing"
+const shownByCoverage = "the site's coverage page shows what is still missing"
 
 // formerNames are the names that a configuration, a comment, a flag, or a baseline may
 // still use.
@@ -34,7 +34,7 @@ var formerNames = map[string]formerName{
 	"core/untraced":                    {because: shownByCoverage},
 	"derivation/unannotated-principle": {because: shownByCoverage},
 	"link/direction-claim":             {because: "link/back-link reports the links themselves"},
-	"link/unbacked-cross-link":         {because: "a heading may name a document that its section doesn't name again"},
+	"link/unbacked-cross-link":         {because: "a section doesn't need to repeat a cross-link from its heading"},
 
 	"markdown/orphan-rows":         {now: "markdown/broken-table"},
 	"markdown/ragged-row":          {now: "markdown/broken-table"},
@@ -58,7 +58,7 @@ func Current(name string) (now, message string) {
 	case !old:
 		return name, ""
 	case former.now == "":
-		return "", fmt.Sprintf("“%s” was removed, because %s", name, former.because)
+		return "", fmt.Sprintf("“%s” was removed because %s", name, former.because)
 	}
 	return former.now, fmt.Sprintf("“%s” is now “%s”", name, former.now)
 }

@@ -99,7 +99,7 @@ func TestFaults(t *testing.T) {
 		"- a\n":                                  "x.yaml:1:1: the configuration must contain “key: value” pairs",
 		"nope: 1\n":                              "x.yaml:1:1: unknown key",
 		"severity:\n  link: 3\n":                 "x.yaml:2:9: a severity must be a string",
-		"severity:\n  lnk: off\n":                "x.yaml:2:3: no rule",
+		"severity:\n  lnk: off\n":                "x.yaml:2:3: unknown rule",
 		"severity: off\n":                        "x.yaml:1:11: severity must contain",
 		"collections: [\"[\"]\n":                 "x.yaml:1:15: \"[\" isn't a valid glob",
 		"ignore: /abs\n":                         "x.yaml:1:9: \"/abs\": globs must be relative",
@@ -132,7 +132,7 @@ func TestFaults(t *testing.T) {
 		"site: {baseURL: here}\n":                "x.yaml:1:17: site.baseURL: \"here\" isn't a valid base URL",
 		"site: {repository: git@a:b}\n":          "x.yaml:1:20: site.repository: \"git@a:b\" isn't a valid base URL",
 		"ignores:\n  - {rule: link, paths: a}\n": "x.yaml:2:6: each entry in ignores needs a rule, paths, and a reason, but this one has no reason",
-		"ignores:\n  - {rule: lnk, pats: a}\n":   "x.yaml:2:12: no rule or group is named \"lnk\"\nx.yaml:2:17: an entry of ignores has no key \"pats\"",
+		"ignores:\n  - {rule: lnk, pats: a}\n":   "x.yaml:2:12: unknown rule or group \"lnk\"\nx.yaml:2:17: an entry of ignores has no key \"pats\"",
 		"a: " + strings.Repeat("[", 101):         "x.yaml:1:104: the configuration is nested more than 100 levels deep",
 		strings.Repeat("a", 1<<17+1):             "x.yaml:1:1: the configuration is 131073 bytes long",
 	} {
@@ -154,7 +154,7 @@ func TestFaults(t *testing.T) {
 // block scalar is the text without its line end.
 func TestByteOrderMark(t *testing.T) {
 	_, err := Parse("x.yaml", []byte("\ufeffmanifest: |\r\n  LIST.md\r\nseverity:\r\n  lnk: off\r\n"), known)
-	if err == nil || !strings.HasPrefix(err.Error(), "x.yaml:4:3: no rule") {
+	if err == nil || !strings.HasPrefix(err.Error(), "x.yaml:4:3: unknown rule") {
 		t.Errorf("got %v", err)
 	}
 	c, err := Parse("x.yaml", []byte("\ufeffmanifest: |\r\n  LIST.md\r\n"), known)

@@ -395,7 +395,7 @@ func (r *reader) rule(n ast.Node, name string) string {
 		return now
 	}
 	if !slices.Contains(r.known.Rules, name) {
-		r.fault(n, "no rule or group is named %q%s", name, r.known.DidYouMean(name, r.known.Rules))
+		r.fault(n, "unknown rule or group %q%s", name, r.known.DidYouMean(name, r.known.Rules))
 		return ""
 	}
 	return name

@@ -159,8 +159,8 @@ func (t *Addresses) Reserved() []string { return slices.Sorted(slices.Values(t.r
 // reserve claims the addresses of the site's own.
 func (t *Addresses) reserve(c *Corpus) {
 	for page, what := range map[string]string{
-		HomePage: "the home page", NotFoundPage: "the 404 page", SearchPage: "the search", AlphabetPage: "the index from A to Z", ChangesPage: "the changes page",
-		LLMsFile: "a file for language models", LLMsFullFile: "a file for language models", ModelFile: "the model", SiteMapFile: "the sitemap", FeedFile: "the feed",
+		HomePage: "the home page", NotFoundPage: "the 404 page", SearchPage: "the search page", AlphabetPage: "the A–Z index", ChangesPage: "the changes page",
+		LLMsFile: "a file for language models", LLMsFullFile: "a file for language models", ModelFile: "the JSON model", SiteMapFile: "the sitemap", FeedFile: "the feed",
 		".nojekyll": "a file for web hosts", SiteMarker: "its marker file",
 	} {
 		t.claim(page, what)
@@ -175,7 +175,7 @@ func (t *Addresses) reserve(c *Corpus) {
 	for _, page := range []string{indexes.Violations, indexes.Examples, indexes.Comparisons} {
 		for _, d := range c.Domains {
 			if page != "" {
-				t.claim(c.PartPage(page, d), "an index of a domain")
+				t.claim(c.PartPage(page, d), "a domain index")
 			}
 		}
 	}
@@ -203,14 +203,14 @@ func (t *Addresses) reserve(c *Corpus) {
 	for _, d := range c.Domains {
 		t.claim(d.PrintPage(), "the domain's print page")
 		for _, p := range d.Principles {
-			withTwin(p.Page(), "the page of "+p.Name())
+			withTwin(p.Page(), "the page for "+p.Name())
 		}
 	}
 	for _, core := range c.Cores {
-		withTwin(core.Page(), "the page of "+core.ID())
+		withTwin(core.Page(), "the page for "+core.ID())
 	}
 	for _, s := range c.ShortAddresses() {
-		t.claim(s.Path, "a short address")
+		t.claim(s.Path, "a short link")
 	}
 }
 

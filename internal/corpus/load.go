@@ -23,7 +23,7 @@ import (
 
 // ErrNoDocuments is returned for a tree in which no file belongs to the corpus:
 // "nothing was checked" is never green.
-var ErrNoDocuments = errors.New("no document found")
+var ErrNoDocuments = errors.New("no documents found")
 
 // Load reads and parses the documents of a tree in parallel and links them. A
 // file that cannot be read or parsed is a finding, not an error; an unreadable
@@ -39,7 +39,7 @@ func (t *tree) file(cfg *config.Config, name string) *source.File {
 	}
 	data, fault := []byte(nil), (*parse.Document)(nil)
 	if why := unread(cfg, name); why != "" {
-		hint := "name another file in atelier.yaml"
+		hint := "set a different path in atelier.yaml"
 		if cfg.GitIgnores(name) {
 			hint = "add it to git, or " + hint
 		}
@@ -87,7 +87,7 @@ func unreadable(name string, err error) *parse.Document {
 	if errors.As(err, &pathError) {
 		reason = pathError.Err
 	}
-	message, hint := fmt.Sprintf("the file cannot be read: %v", reason), "fix or remove the file"
+	message, hint := fmt.Sprintf("the file can't be read: %v", reason), "fix or remove the file"
 	var tooLarge *source.TooLarge
 	switch {
 	case errors.As(err, &tooLarge):
@@ -95,11 +95,11 @@ func unreadable(name string, err error) *parse.Document {
 	case errors.Is(err, source.ErrLink):
 		message, hint = "this is a symbolic link, which atelier never follows", "replace the link with the file itself"
 	case errors.Is(err, source.ErrNotRegular):
-		message, hint = "this is not a regular file", "remove it, or put a file in its place"
+		message, hint = "this isn't a regular file", "remove it, or replace it with a regular file"
 	case errors.Is(err, fs.ErrNotExist):
 		message, hint = "the file no longer exists", "run the command again"
 	case errors.Is(err, fs.ErrPermission):
-		message, hint = "the file cannot be read: permission denied", "make the file readable (chmod), or ignore it in atelier.yaml"
+		message, hint = "the file can't be read: permission denied", "make the file readable (chmod), or ignore it in atelier.yaml"
 	}
 	return parse.Unreadable(name, "source/unreadable", message, hint)
 }
@@ -196,7 +196,7 @@ func (t *tree) enter(cfg *config.Config, globs []string, name string) error {
 	}
 	t.dirs[name] = map[string]bool{}
 	if isDocument(base) && config.Match(globs, name) {
-		problem("this is a folder with the name of a document", "rename the folder")
+		problem("this is a folder, but its name ends in .md", "rename the folder")
 	}
 	if strings.Count(name, "/") >= deepest {
 		problem(fmt.Sprintf("this folder is more than %d levels deep, so it was skipped", deepest), "move it closer to the corpus root")
@@ -214,7 +214,7 @@ func (t *tree) document(name string, entry fs.DirEntry) {
 	if err == nil && info.Size() <= parse.MaxFileSize { // a larger one is not read either
 		if t.size+info.Size() > mostBytes {
 			t.faults[name] = parse.Unreadable(name, "source/too-large",
-				fmt.Sprintf("the file was skipped: earlier documents have reached the limit of %d MiB for a corpus", mostBytes>>20),
+				fmt.Sprintf("the file was skipped because the corpus exceeds the %d MiB size limit", mostBytes>>20),
 				"remove large documents, or ignore some in atelier.yaml")
 		} else {
 			t.size += info.Size()
@@ -300,7 +300,7 @@ func caseCollision(name, part, other string) *diag.Diagnostic {
 	d := &diag.Diagnostic{
 		Rule: "source/case-collision", Severity: diag.Error, File: source.NewFile(name, nil), Target: other,
 		Message: fmt.Sprintf("the %s “%s” differs from “%s” only in case", what, part, other),
-		Hint:    "rename one of the two: a case-insensitive file system keeps only one of them",
+		Hint:    "rename one of them, because case-insensitive file systems can't store both",
 	}
 	if part == name {
 		d.Related = []diag.Related{{File: source.NewFile(other, nil), Message: "the other path"}}

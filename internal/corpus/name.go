@@ -139,7 +139,7 @@ func (c *Corpus) lookupPrincipleAnywhere(number int) (Named, error) {
 
 func (d *Domain) extent() string {
 	if len(d.Principles) == 0 {
-		return d.First.Path + " defines no principle"
+		return d.First.Path + " defines no principles"
 	}
 	first, last := d.Principles[0], d.Principles[0]
 	for _, p := range d.Principles {
@@ -162,7 +162,7 @@ func (c *Corpus) lookupDomain(name, rest string) (*Domain, error) {
 			for _, d := range named {
 				choices = append(choices, strconv.Quote(d.Path+rest))
 			}
-			return nil, fmt.Errorf("%d domains are named %q: choose one, for example %s", len(named), name, strings.Join(choices, " or "))
+			return nil, fmt.Errorf("%d domains are named %q: choose %s", len(named), name, strings.Join(choices, " or "))
 		}
 		if d := c.DomainByName(name); d != nil {
 			return d, nil

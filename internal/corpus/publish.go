@@ -40,7 +40,7 @@ const maxDrawing = 16 << 20
 // "".
 func unread(cfg *config.Config, name string) string {
 	if config.Hidden(name) {
-		return "a name in its path starts with a dot"
+		return "it is hidden or in a hidden folder"
 	}
 	for dir := path.Dir(name); dir != "." && dir != "/"; dir = path.Dir(dir) {
 		if skipped(cfg, dir, path.Base(dir)) {
@@ -125,16 +125,16 @@ func inert(content []byte) error {
 		case xml.StartElement:
 			name := strings.ToLower(token.Name.Local)
 			if slices.Contains(active, name) {
-				return fmt.Errorf("it has the element <%s>, which can run scripts", name)
+				return fmt.Errorf("it contains the <%s> element, which can run scripts", name)
 			}
 			for _, a := range token.Attr {
 				if strings.HasPrefix(strings.ToLower(a.Name.Local), "on") || runs(a.Value) || name != "image" && refers[strings.ToLower(a.Name.Local)] && embedsXML(a.Value) {
-					return fmt.Errorf("its attribute “%s” can run scripts", a.Name.Local)
+					return fmt.Errorf("its “%s” attribute can run scripts", a.Name.Local)
 				}
 			}
 		case xml.ProcInst:
 			if token.Target != "xml" {
-				return fmt.Errorf("it has the instruction <?%s>, which can run scripts", token.Target)
+				return fmt.Errorf("it contains the <?%s> processing instruction, which can run scripts", token.Target)
 			}
 		case xml.Directive:
 			if bytes.ContainsAny(token, "[") {
@@ -145,7 +145,7 @@ func inert(content []byte) error {
 			return nil
 		}
 		if err != nil {
-			return errors.New("it is not valid XML, so atelier cannot tell whether it runs scripts")
+			return errors.New("it isn't valid XML, so atelier can't check it for scripts")
 		}
 	}
 }

@@ -156,9 +156,9 @@ var Schemas = []*Schema{
 		Name: "trace", Title: "trace table", Role: InTrace,
 		In: FirstPrinciples, Required: FirstPrinciples, PerPrinciple: FirstPrinciples, Sorted: true, Content: true, Heading: "trace",
 		Columns: []Column{
-			{Name: "P-rule", Type: OwnPrinciple, Required: true, Filled: true, Unique: true, Rule: "trace/unknown-principle", Help: "start the row with a principle of the domain"},
+			{Name: "P-rule", Type: OwnPrinciple, Required: true, Filled: true, Unique: true, Rule: "trace/unknown-principle", Help: "start the row with one of this domain's principles"},
 			{Name: "Core", Also: []string{"cores"}, Type: CorePrinciples, Required: true, Filled: true, Rule: "trace/no-core", Help: "list the core principles with the most important one first, for example “C1, C5”"},
-			{Name: "Why", Also: []string{"reason"}, Filled: true, Rule: "trace/no-reason", Help: "explain why the principle is based on its core principles"},
+			{Name: "Why", Also: []string{"reason"}, Filled: true, Rule: "trace/no-reason", Help: "explain how the principle follows from its core principles"},
 		},
 		Rules: map[string]string{MissingColumn: "trace/no-core"},
 	},

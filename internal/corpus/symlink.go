@@ -84,7 +84,7 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 			case found:
 				continue
 			case fault == Outside:
-				message, hint = "this is a symbolic link out of the corpus", "replace the link with a copy of its target"
+				message, hint = "this symbolic link points outside the corpus", "replace the link with a copy of its target"
 			case fault == NoTarget:
 				message, hint = "this is a circular symbolic link", "replace the link with the file itself, or remove it"
 			case !exists:
@@ -101,7 +101,7 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 		case fault == NoFault && (!exists || !folder || t.reads(at, real)):
 			continue
 		default:
-			message, hint = "this is a symbolic link to a folder, and its documents are not read", "replace the link with the folder itself"
+			message, hint = "this is a symbolic link to a folder, so its documents are skipped", "replace the link with the folder itself"
 			t.problems = append(t.problems, parse.Unreadable(name, "source/unreadable", message, hint).Problems...)
 		}
 	}

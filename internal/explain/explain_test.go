@@ -188,8 +188,8 @@ func TestAmbiguousNames(t *testing.T) {
 	c := load(t, "-- domains/go/first-principles.md --\n"+fmt.Sprintf(first, "One")+"-- domains/go/topic.md --\n# Topic\n"+
 		"-- languages/go/first-principles.md --\n"+fmt.Sprintf(first, "Two")+"-- languages/go/topic.md --\n# Topic\n")
 	for name, want := range map[string]string{
-		"go":    `2 domains are named "go": choose one, for example "domains/go" or "languages/go"`,
-		"go P1": `2 domains are named "go": choose one, for example "domains/go P1" or "languages/go P1"`,
+		"go":    `2 domains are named "go": choose "domains/go" or "languages/go"`,
+		"go P1": `2 domains are named "go": choose "domains/go P1" or "languages/go P1"`,
 		"topic": `2 documents have this name: choose one, for example "domains/go/topic.md" or "languages/go/topic.md"`,
 	} {
 		if _, err := Name(c, nil, name); err == nil || err.Error() != want {
@@ -234,7 +234,7 @@ func TestUnknownNames(t *testing.T) {
 	if got, err := Name(two, nil, "P2"); err != nil || !strings.HasPrefix(got, "sample P2") {
 		t.Errorf("P2 of one domain: %q, %v", got, err)
 	}
-	if err := NoRule(testRules, "D-001", errors.New("no document found")); err.Error() != `no rule is named "D-001", and there is no corpus to look it up in: no document found` {
+	if err := NoRule(testRules, "D-001", errors.New("no documents found")); err.Error() != `no rule is named "D-001", and there is no corpus to look it up in: no documents found` {
 		t.Error(err)
 	}
 }
@@ -305,7 +305,7 @@ func TestFormerRule(t *testing.T) {
 	if text := Rule(all, "matrix/stale"); !strings.HasPrefix(text, "“matrix/stale” is now “generated/stale”.\n\n# generated/stale\n") {
 		t.Errorf("matrix/stale: %s", text)
 	}
-	if text := Rule(all, "core/untraced"); !strings.HasPrefix(text, "“core/untraced” was removed, because ") {
+	if text := Rule(all, "core/untraced"); !strings.HasPrefix(text, "“core/untraced” was removed because ") {
 		t.Errorf("core/untraced: %s", text)
 	}
 }

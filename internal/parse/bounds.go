@@ -74,7 +74,7 @@ func tooDeep(text string) (at source.Span, rule, message string) {
 		}
 		if open > maxBrackets || unclosed > maxBrackets {
 			return source.Span{Start: start, End: start + 1}, "source/too-deep",
-				fmt.Sprintf("more than %d brackets are open here", maxBrackets)
+				fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets)
 		}
 		start = end + 1
 	}

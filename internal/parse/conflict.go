@@ -42,8 +42,8 @@ func (d *Document) inCode(offset int) bool {
 func conflicted(file *source.File, conflicts []source.Span) *Document {
 	d := newDocument(file)
 	for _, at := range conflicts {
-		d.problem("source/conflict-marker", at, "a merge conflict isn't resolved",
-			"keep the right text, and remove the lines with “<<<<<<<”, “=======”, and “>>>>>>>”")
+		d.problem("source/conflict-marker", at, "unresolved merge conflict",
+			"keep the version you want, and remove the “<<<<<<<”, “=======”, and “>>>>>>>” lines")
 	}
 	return d
 }

@@ -80,7 +80,7 @@ func (b boundedMarks) Parse(parent ast.Node, block text.Reader, pc parser.Contex
 	if d.PreviousDelimiter == nil { // the first of its block
 		e.marks, e.openers = 0, e.openers[:0]
 	}
-	if !e.spend(e.cost(d), d.Segment.Start, "too many emphasis marks (* _ ~) in this paragraph are unmatched") {
+	if !e.spend(e.cost(d), d.Segment.Start, "this paragraph has too many unmatched emphasis markers (* _ ~)") {
 		d.CanOpen, d.CanClose = false, false // goldmark passes over it
 	}
 	return n
@@ -111,7 +111,7 @@ type boundedTags struct{ parser.InlineParser }
 // Parse implements [parser.InlineParser].
 func (b boundedTags) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
 	n := b.InlineParser.Parse(parent, block, pc)
-	if tag, ok := n.(*ast.RawHTML); ok && !effortOf(pc).spend(tagEffort, tag.Segments.At(0).Start, "this text has more HTML tags than words") {
+	if tag, ok := n.(*ast.RawHTML); ok && !effortOf(pc).spend(tagEffort, tag.Segments.At(0).Start, "the document has too many HTML tags") {
 		return nil
 	}
 	return n
@@ -151,7 +151,7 @@ func affordable(rows *text.Segments, first, columns int, src []byte, pc parser.C
 	for i := first; i < rows.Len(); i++ {
 		row := rows.At(i)
 		cells := bytes.Count(row.Value(src), []byte("|")) + 1
-		if !e.spend(cellEffort*max(0, columns-cells), row.Start, "too many cells of this table are missing") {
+		if !e.spend(cellEffort*max(0, columns-cells), row.Start, "this table has too many missing cells") {
 			return false
 		}
 		if !bytes.Contains(row.Value(src), []byte("`")) {

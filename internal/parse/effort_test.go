@@ -29,9 +29,9 @@ func numbered(n int, format string) string {
 // where, and that large documents which people write are not.
 func TestTooCostly(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
-		"emphasis":            {strings.Repeat("a**bc* c* ", 6000), "emphasis marks"},
-		"emphasis over lines": {strings.Repeat("a**bc* c*\n", 6000), "emphasis marks"},
-		"strikethrough":       {strings.Repeat("a~b", 20_000), "emphasis marks"},
+		"emphasis":            {strings.Repeat("a**bc* c* ", 6000), "emphasis markers"},
+		"emphasis over lines": {strings.Repeat("a**bc* c*\n", 6000), "emphasis markers"},
+		"strikethrough":       {strings.Repeat("a~b", 20_000), "emphasis markers"},
 		"footnotes":           {numbered(10_000, "a[^%d]\n\n[^%d]: b\n\n"), "footnotes"},
 		"a footnote again":    {"[^1]: x\n\n" + strings.Repeat("a [^1]\n", 20_000), "footnotes"},
 		"missing cells":       {strings.Repeat("|a", 1000) + "|\n" + strings.Repeat("|-", 1000) + "|\n" + strings.Repeat("|a|\n", 1000), "cells"},

@@ -108,12 +108,12 @@ func (d *Document) readFrontMatter() int {
 	if len(yamlText) > maxFrontMatter {
 		d.problem("markdown/front-matter", block,
 			fmt.Sprintf("the front matter is %d bytes long; the limit is %d", len(yamlText), maxFrontMatter),
-			"move the text into the page")
+			"move long text into the body of the page")
 		return body
 	}
 	if at := source.YAMLTooDeep(yamlText); at >= 0 {
 		d.problem("markdown/front-matter", source.Span{Start: block.Start + at, End: block.Start + at + 1},
-			fmt.Sprintf("the front matter is nested more than %d levels deep", source.DeepestYAML), "use fewer levels")
+			fmt.Sprintf("the front matter is nested more than %d levels deep", source.DeepestYAML), "reduce the nesting")
 		return body
 	}
 	file, err := yamlparser.ParseBytes([]byte(yamlText), 0)

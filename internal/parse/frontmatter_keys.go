@@ -85,8 +85,8 @@ func (d *Document) checkFrontMatter(at int, pairs []*yamlast.MappingValueNode) {
 					what = "a string or a list of strings"
 				}
 				d.problem("markdown/front-matter", place(value),
-					fmt.Sprintf("the front matter's “%s” must be %s, so this value is ignored", key, what),
-					"write a string, and put it in quotes if needed")
+					fmt.Sprintf("“%s” in the front matter must be %s", key, what),
+					"use a string, in quotes if needed")
 			case known.fault != nil:
 				if fault := known.fault(text); fault != "" {
 					d.problem("markdown/front-matter", place(value), fault, "correct or remove the value")

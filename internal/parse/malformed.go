@@ -31,9 +31,9 @@ func malformed(s *Section, rest headingRest) string {
 	case rest.title == "":
 		return "it has no title"
 	case rest.separator != ". ":
-		return "the number is not followed by a period and a space"
+		return "the number isn't followed by a period and a space"
 	case s.Level != 3:
-		return "it is not a level-3 heading"
+		return "it isn't a level-3 heading"
 	}
 	return ""
 }
@@ -159,7 +159,7 @@ func (d *Document) unspacedHeading(b *Block, line source.Span) (*Definition, byt
 			Section:    &Section{Named: unnamed, Level: level, Text: text, Title: text, Block: b, Span: span, Body: source.Span{Start: line.Start}},
 			NumberSpan: source.Span{Start: start, End: start + end},
 			TitleSpan:  source.Span{Start: span.End - len(rest.title), End: span.End},
-			Malformed:  "no space follows the “" + strings.Repeat("#", level) + "”",
+			Malformed:  "there is no space after “" + strings.Repeat("#", level) + "”",
 			loose:      rest.loose(),
 		}, letter
 	}

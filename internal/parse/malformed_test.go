@@ -27,7 +27,7 @@ func defined(text string) string {
 }
 
 func TestMalformedHeadings(t *testing.T) {
-	const stop = "[the number is not followed by a period and a space]"
+	const stop = "[the number isn't followed by a period and a space]"
 	for _, test := range []struct{ name, text, want string }{
 		{"right", "### P1. One\nText.", "P1 One"},
 		{"no full stop", "### P1 One\nText.", "P1 One " + stop},
@@ -37,17 +37,17 @@ func TestMalformedHeadings(t *testing.T) {
 		{"no space behind the stop", "### P1.One\nText.", "P1 One " + stop},
 		{"lower case", "### p1. One\nText.", "P1 One [the letter is lowercase]"},
 		{"leading zero", "### P01. One\nText.", "P1 One [the number starts with a zero]"},
-		{"level", "## P1. One\nText.", "P1 One [it is not a level-3 heading]"},
-		{"underlined", "P1. One\n---\nText.", "P1 One [it is not a level-3 heading]"},
+		{"level", "## P1. One\nText.", "P1 One [it isn't a level-3 heading]"},
+		{"underlined", "P1. One\n---\nText.", "P1 One [it isn't a level-3 heading]"},
 		{"no title", "### P1.\nText.", "P1  [it has no title]"},
 		{"number alone", "### P1\nText.", "P1  [it has no title]"},
-		{"no space", "###P1. One\n\nText.", "P1 One [no space follows the “###”]"},
-		{"no-break space", "###\u00a0P1. One\n\nText.", "P1 One [no space follows the “###”]"},
-		{"no space, text below", "###P1. One\nText.", "P1 One [no space follows the “###”]"},
-		{"no space in a paragraph", "Text.\n###P1. One\n\nText.", "P1 One [no space follows the “###”]"},
-		{"no space, in a row", "###P1. One\n\n###P2. Two\n\nText.", "P1 One [no space follows the “###”] empty; P2 Two [no space follows the “###”]"},
-		{"order of the text", "###P1. One\n\nText.\n\n### P2. Two\nText.", "P1 One [no space follows the “###”]; P2 Two"},
-		{"level, text below a heading within", "## P1. One\n\n### More\n\nText.", "P1 One [it is not a level-3 heading]"},
+		{"no space", "###P1. One\n\nText.", "P1 One [there is no space after “###”]"},
+		{"no-break space", "###\u00a0P1. One\n\nText.", "P1 One [there is no space after “###”]"},
+		{"no space, text below", "###P1. One\nText.", "P1 One [there is no space after “###”]"},
+		{"no space in a paragraph", "Text.\n###P1. One\n\nText.", "P1 One [there is no space after “###”]"},
+		{"no space, in a row", "###P1. One\n\n###P2. Two\n\nText.", "P1 One [there is no space after “###”] empty; P2 Two [there is no space after “###”]"},
+		{"order of the text", "###P1. One\n\nText.\n\n### P2. Two\nText.", "P1 One [there is no space after “###”]; P2 Two"},
+		{"level, text below a heading within", "## P1. One\n\n### More\n\nText.", "P1 One [it isn't a level-3 heading]"},
 		{"text below a pattern", "### P1. One\n\n#### Pattern 5. X\n\nText.", "P1 One"},
 		{"nothing below a heading within", "### P1. One\n\n#### More\n\n### P2. Two\n\nText.", "P1 One empty; P2 Two"},
 		{"annotated", "### P1. One (D-062)\nText.", "P1 One"},

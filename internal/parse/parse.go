@@ -24,9 +24,9 @@ func Bytes(path string, content []byte, prefixes ...string) *Document {
 		return TooLarge(path, int64(len(content)))
 	}
 	if at := source.Invalid(content); at >= 0 {
-		what := "is not UTF-8"
+		what := "isn't valid UTF-8"
 		if content[at] == 0 {
-			what = "looks like a binary file"
+			what = "appears to be binary"
 		}
 		file := source.NewFile(path, bytes.ToValidUTF8(content[:at:at], nil))
 		d := newDocument(source.NewFile(path, nil))
@@ -34,7 +34,7 @@ func Bytes(path string, content []byte, prefixes ...string) *Document {
 			Rule: "source/invalid-utf8", Severity: diag.Error, File: file,
 			Span:    source.Span{Start: len(file.Text), End: len(file.Text)},
 			Message: fmt.Sprintf("the file %s: byte %d is 0x%02x", what, at, content[at]),
-			Hint:    "save it as UTF-8, or rename it so that it does not end in .md",
+			Hint:    "save it as UTF-8, or rename it so that it doesn't end in .md",
 		})
 		return d
 	}
@@ -52,7 +52,7 @@ func Unreadable(path, rule, message, hint string) *Document {
 // TooLarge is the document of a file that is larger than [MaxFileSize].
 func TooLarge(path string, size int64) *Document {
 	return Unreadable(path, "source/too-large",
-		fmt.Sprintf("the file was skipped: it has %d bytes, and the limit is %d MiB", size, MaxFileSize>>20),
+		fmt.Sprintf("the file was skipped because its size (%d bytes) exceeds the %d MiB limit", size, MaxFileSize>>20),
 		"split it, or ignore it in atelier.yaml")
 }
 

@@ -26,7 +26,7 @@ type TooLarge struct {
 }
 
 func (e *TooLarge) Error() string {
-	return fmt.Sprintf("it has %d bytes, and the limit is %d", e.Size, e.Limit)
+	return fmt.Sprintf("its size (%d bytes) exceeds the limit of %d bytes", e.Size, e.Limit)
 }
 
 // StatFile is the state of a regular file with at most limit bytes.
@@ -94,7 +94,7 @@ func readAll(file fs.File, name string) ([]byte, error) {
 	_, err := b.ReadFrom(io.LimitReader(file, LargestFile+1))
 	content := b.Bytes()
 	if err == nil && len(content) > LargestFile {
-		err = &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("it has more than %d MiB", LargestFile>>20)}
+		err = &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("it is larger than %d MiB", LargestFile>>20)}
 	}
 	return content, err
 }
@@ -120,7 +120,7 @@ func (t rootFS) Open(name string) (fs.File, error) {
 }
 
 // errReplaced says that another file took the place of the one that was opened.
-var errReplaced = errors.New("it was replaced while atelier opened it")
+var errReplaced = errors.New("it was replaced while atelier was opening it")
 
 // open opens a file without waiting for it, because a pipe may have taken its place, and
 // then checks what it has opened.

@@ -19,7 +19,7 @@ func InvalidJSON(text string) (at int, err error) {
 	case !errors.As(err, &syntax):
 		return 0, err
 	case int(syntax.Offset) >= len(text) && strings.HasPrefix(syntax.Error(), "unexpected end"):
-		return len(text), errors.New("it ends too early")
+		return len(text), errors.New("unexpected end of file")
 	}
 	return max(0, int(syntax.Offset)-1), err
 }

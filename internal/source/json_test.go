@@ -15,9 +15,9 @@ func TestInvalidJSON(t *testing.T) {
 		{`{"a": 1,}`, `}`, "looking for beginning"},
 		{`{"a": 1}}`, `}`, "after top-level value"},
 		{"{\"ü\": x}", `x}`, "invalid character 'x'"},
-		{`{"a": 1`, "", "it ends too early"},
-		{`{"a": "x`, "", "it ends too early"},
-		{"", "", "it ends too early"},
+		{`{"a": 1`, "", "unexpected end of file"},
+		{`{"a": "x`, "", "unexpected end of file"},
+		{"", "", "unexpected end of file"},
 	} {
 		at, err := InvalidJSON(c.text)
 		if c.why == "" {
