@@ -43,10 +43,7 @@ func (s *Site) Each(ctx context.Context, sink Sink) error {
 			return err
 		}
 	}
-	jobs, err := r.otherFiles(index, pages[nil])
-	if err != nil {
-		return err
-	}
+	jobs := r.otherFiles(index, pages[nil])
 	if !c.Closed() {
 		return r.all(append([]job{model}, jobs...))
 	}
@@ -72,7 +69,7 @@ func (r *run) domains(domains []*corpus.Domain, pages map[*corpus.Domain][]page,
 }
 
 // otherFiles returns the jobs for the files that need no open domain, the longest job first.
-func (r *run) otherFiles(index *search.Index, pages []page) ([]job, error) {
+func (r *run) otherFiles(index *search.Index, pages []page) []job {
 	jobs := []job{func() error { return r.builder.searchFiles(index, r.sink) }}
 	for _, p := range pages {
 		jobs = append(jobs, r.page(r.builder, p))
@@ -80,11 +77,11 @@ func (r *run) otherFiles(index *search.Index, pages []page) ([]job, error) {
 	for url := range r.assets {
 		jobs = append(jobs, r.file(url, func(w io.Writer) error { return r.copy(url, w) }))
 	}
-	own, err := r.builder.ownAssets()
-	for _, f := range own {
-		jobs = append(jobs, r.file(f.Path, contentWriter(f.Content)))
+	for _, name := range r.builder.ownAssets() {
+		content, _ := assetFiles.ReadFile(name) // embedded, so it can't fail
+		jobs = append(jobs, r.file(name, contentWriter(content)))
 	}
-	return jobs, err
+	return append(jobs, r.file(".nojekyll", contentWriter(nil)))
 }
 
 func (r *run) file(url string, write func(io.Writer) error) job {

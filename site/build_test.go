@@ -2,10 +2,15 @@ package site
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"runtime"
+	"slices"
+	"strings"
+	"sync"
 	"testing"
 	"unsafe"
 	"weak"
@@ -83,4 +88,35 @@ func difference(got, want []File) string {
 		}
 	}
 	return ""
+}
+
+// A File is one file of the site.
+type File struct {
+	Path    string
+	Content []byte
+}
+
+// Build renders a whole site in memory.
+func Build(c *corpus.Corpus, fsys fs.FS, o Options) ([]File, error) {
+	site, err := Prepare(c, fsys, o)
+	if err != nil {
+		return nil, err
+	}
+	return site.Files()
+}
+
+// Files returns all files of the site, sorted by path.
+func (s *Site) Files() ([]File, error) {
+	var files []File
+	var mu sync.Mutex
+	err := s.Each(context.Background(), func(path string, write func(io.Writer) error) error {
+		var b bytes.Buffer
+		err := write(&b)
+		mu.Lock()
+		defer mu.Unlock()
+		files = append(files, File{path, b.Bytes()})
+		return err
+	})
+	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
+	return files, err
 }

@@ -52,7 +52,7 @@ type segment struct {
 
 func (s *builder) changesPage() (view, error) {
 	url := s.changesURL()
-	v := &changesPage{frame: s.frame(url, "changes", kindGenerated, "Changes", inChanges)}
+	v := &changesPage{frame: s.gatheredFrame(url, "changes", "Changes", inChanges)}
 	v.Description = "Changes to the rules, week by week."
 	violations := s.violationsNow()
 	for _, w := range s.options.Weeks {

@@ -121,7 +121,7 @@ type exhibitGroup struct {
 }
 
 func (s *builder) galleryIndex(g gallery) view {
-	v := &collectionPage{frame: s.frame(g.url, "collection", kindGenerated, g.title, ""), Lead: g.lead}
+	v := &collectionPage{frame: s.gatheredFrame(g.url, "collection", g.title, ""), Lead: g.lead}
 	v.Description, v.Rows = g.lead, s.parts(g.url, g.size)
 	return v
 }
@@ -139,7 +139,7 @@ func (s *builder) parts(url string, size func(*corpus.Domain) int) []row {
 
 func (s *builder) galleryPart(g gallery, d *corpus.Domain) view {
 	url := s.corpus.PartPage(g.url, d)
-	v := &collectionPage{frame: s.frame(url, "collection", kindGenerated, domainTitle(d), inDomains)}
+	v := &collectionPage{frame: s.gatheredFrame(url, "collection", domainTitle(d), inDomains)}
 	v.Title = g.title + " · " + domainTitle(d)
 	v.Lead = count(g.size(d), g.word) + "."
 	v.Description = v.Title + ": " + v.Lead

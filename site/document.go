@@ -39,8 +39,8 @@ type documentPage struct {
 
 func (s *builder) document(d *corpus.Document) view {
 	url := s.documentURL(d)
-	v := &documentPage{frame: s.frame(url, "document", string(d.Kind), shortTitle(d), s.sectionOfSite(d))}
-	v.Name, v.Title = s.nameOf(d), s.nameOf(d)
+	v := &documentPage{frame: s.frame(url, "document", s.nameOf(d), s.sectionOfSite(d))}
+	v.Kind = string(d.Kind)
 	if d.Domain != nil {
 		s.inDomain(v, d, url)
 	} else {

@@ -165,11 +165,18 @@ const (
 )
 
 // frame is the frame of a page. section is its entry of the bar, or "".
-func (s *builder) frame(url, name, kind, title, section string) *frame {
+func (s *builder) frame(url, name, title, section string) *frame {
 	return &frame{
-		Template: name, Kind: kind, Title: title, Name: title, Canonical: s.canonical(url), Policy: policy,
-		shell: s.shell(shellKey{rootOf(url), section, kind != kindSearch}),
+		Template: name, Kind: name, Title: title, Name: title, Canonical: s.canonical(url), Policy: policy,
+		shell: s.shell(shellKey{rootOf(url), section, name != "search"}),
 	}
+}
+
+// gatheredFrame returns the frame of a page that collects content from many documents.
+func (s *builder) gatheredFrame(url, name, title, section string) *frame {
+	f := s.frame(url, name, title, section)
+	f.Kind = string(corpus.KindGenerated)
+	return f
 }
 
 // A shell is the part of a frame that many pages share. It is rendered only once.
@@ -390,9 +397,6 @@ func isLanguage(d *corpus.Domain) bool { return matrix.IsLanguage(d) }
 // render fills the template of a page.
 func (s *builder) render(v view, w io.Writer) error {
 	f := v.Frame()
-	if err := known(f.Kind); err != nil {
-		return err
-	}
 	if f.Description == "" {
 		f.Description = f.Title
 	}

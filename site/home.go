@@ -62,7 +62,7 @@ const mostDomains = 40
 
 func (s *builder) home() (view, error) {
 	const url = corpus.HomePage
-	p := &homePage{frame: s.frame(url, "home", kindHome, s.options.Title, "")}
+	p := &homePage{frame: s.frame(url, "home", s.options.Title, "")}
 	p.Description = "Engineering principles, what breaks them, and the documents that apply them."
 	if d := s.homeDocument(); d != nil {
 		s.homeText(p, d)

@@ -62,7 +62,7 @@ func (s *builder) matrixURL() string {
 // matrixPage is the matrix of a corpus that has no matrix document.
 func (s *builder) matrixPage() (view, error) {
 	url := s.matrixURL()
-	v := &gatheredPage{frame: s.frame(url, "gathered", kindGenerated, "Matrix", inMatrix), Lead: "The core principles behind each rule."}
+	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Matrix", inMatrix), Lead: "The core principles behind each rule."}
 	v.Description, v.Side = v.Lead, s.matrixSide()
 	v.Text = template.HTML(s.generated(matrix.Principles, url)) // escaped by the template
 	return v, nil
@@ -206,7 +206,7 @@ func (s *builder) coverage(page, label string, wanted func(*corpus.Domain) bool)
 // coveragePage is the coverage of a corpus that has no document for it.
 func (s *builder) coveragePage() (view, error) {
 	url := s.corpus.CoveragePage()
-	v := &gatheredPage{frame: s.frame(url, "gathered", kindGenerated, "Coverage", inMatrix), Lead: "How many rules of each domain derive from each core principle."}
+	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Coverage", inMatrix), Lead: "How many rules of each domain derive from each core principle."}
 	v.Description = v.Lead
 	table := s.coverage(url, "Domain", func(*corpus.Domain) bool { return true })
 	table.Gaps = s.gaps(url)
@@ -246,7 +246,7 @@ func (s *builder) domainsURL() string { return cmp.Or(s.index.Domains, corpus.Ho
 
 func (s *builder) domainsPage() (view, error) {
 	url := s.index.Domains
-	v := &domainsPage{frame: s.frame(url, "domains", kindGenerated, "Domains", inDomains)}
+	v := &domainsPage{frame: s.gatheredFrame(url, "domains", "Domains", inDomains)}
 	rules := 0
 	languages := homeGroup{Title: "Languages", Class: "docs"}
 	domains := homeGroup{Title: "All domains", Class: "cols-3"}

@@ -65,7 +65,7 @@ type dependency struct {
 func (s *builder) principle(p *corpus.Principle, index int) view {
 	url := p.Page()
 	d := p.Domain
-	v := &principlePage{frame: s.frame(url, "principle", kindPrinciple, p.Title, inDomains)}
+	v := &principlePage{frame: s.frame(url, "principle", p.Title, inDomains)}
 	v.Title = brief(p.Title) + " · " + domainTitle(d) + " " + p.ID()
 	v.Description = shorten(s.statementText(d.First, p.Statement), 160)
 	v.Crumbs = []row{{Text: domainTitle(d), URL: relative(url, s.documentURL(d.First), "")}, {Text: p.ID()}}
@@ -338,7 +338,7 @@ type followGroup struct {
 
 func (s *builder) core(core *corpus.Core) view {
 	url := core.Page()
-	v := &corePage{frame: s.frame(url, "core-principle", kindCorePrinciple, core.Title, inMatrix)}
+	v := &corePage{frame: s.frame(url, "core-principle", core.Title, inMatrix)}
 	v.Title = core.ID() + " " + brief(core.Title)
 	v.Description = shorten(s.statementText(core.Document, core.Statement), 160)
 	v.Twin, v.Findings = relative(url, corpus.MarkdownTwin(url), ""), s.findingsOf(core.Document, core.Definition, nil)

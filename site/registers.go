@@ -51,7 +51,7 @@ func (s *plan) patternPage(a *corpus.AntiPattern) string {
 }
 
 func (s *builder) antiPatternsPage(url string) view {
-	v := &patternsPage{frame: s.frame(url, "anti-patterns", kindGenerated, "Anti-patterns", inAntiPatterns), Filter: s.filter(url, "Filter, for example “cache”")}
+	v := &patternsPage{frame: s.gatheredFrame(url, "anti-patterns", "Anti-patterns", inAntiPatterns), Filter: s.filter(url, "Filter, for example “cache”")}
 	v.Description = "Designs that look reasonable in a diff, each with what to do instead."
 	group := func(key, title string) *patternGroup {
 		i := slices.IndexFunc(v.Groups, func(g patternGroup) bool { return g.Key == key })
@@ -232,7 +232,7 @@ type registered struct {
 
 // registerOf lists the entries of the registers of some kinds.
 func (s *builder) registerOf(url, title string, wanted func(corpus.RegisterKind) bool) view {
-	v := &registerPage{frame: s.frame(url, "register", kindGenerated, title, ""), Filter: s.filter(url, "Filter")}
+	v := &registerPage{frame: s.gatheredFrame(url, "register", title, ""), Filter: s.filter(url, "Filter")}
 	total := 0
 	for _, r := range s.corpus.Registers {
 		if !wanted(r.Kind) || len(r.Entries) == 0 {
@@ -336,7 +336,7 @@ func (s *builder) phaseLink(name, url string) template.HTML {
 // phasesPage lists the phases of the roadmap, each with its documents and ids.
 func (s *builder) phasesPage() (view, error) {
 	url := s.index.Phases
-	v := &registerPage{frame: s.frame(url, "register", kindGenerated, "Phases", ""), Filter: s.filter(url, "Filter"), Lead: "All phases in order, each with its documents."}
+	v := &registerPage{frame: s.gatheredFrame(url, "register", "Phases", ""), Filter: s.filter(url, "Filter"), Lead: "All phases in order, each with its documents."}
 	v.Description = v.Lead
 	for _, p := range s.phases() {
 		milestone, _, _ := strings.Cut(p.name, " ")

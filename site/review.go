@@ -81,7 +81,7 @@ func (s *builder) reviewPage() (view, error) {
 	if !s.corpus.Divided() {
 		return s.reviewOf(url, s.byName()...), nil
 	}
-	v := &collectionPage{frame: s.frame(url, "collection", kindGenerated, "Review a change", inReview), Lead: "Mistakes to look for in a change, grouped by domain."}
+	v := &collectionPage{frame: s.gatheredFrame(url, "collection", "Review a change", inReview), Lead: "Mistakes to look for in a change, grouped by domain."}
 	v.Description, v.Rows = v.Lead, s.parts(url, func(d *corpus.Domain) int {
 		n := 0
 		for _, doc := range d.Documents {
@@ -94,7 +94,7 @@ func (s *builder) reviewPage() (view, error) {
 
 // reviewOf is the page for reviewers of some domains.
 func (s *builder) reviewOf(url string, domains ...*corpus.Domain) view {
-	v := &reviewPage{frame: s.frame(url, "review", kindGenerated, "Review a change", inReview)}
+	v := &reviewPage{frame: s.gatheredFrame(url, "review", "Review a change", inReview)}
 	v.Description = "Mistakes to look for in the areas that a change touches."
 	for _, d := range domains {
 		g := reviewGroup{Title: domainTitle(d)}

@@ -57,7 +57,7 @@ var clientScript = sync.OnceValues(func() ([]byte, error) {
 
 // searchPage is the page of the search; the script fills in the results.
 func (s *builder) searchPage() (view, error) {
-	f := s.frame(corpus.SearchPage, "search", kindSearch, "Search", "")
+	f := s.frame(corpus.SearchPage, "search", "Search", "")
 	f.Description, f.Scripts = "Search the rules, what breaks them, and the documents that apply them.", []string{"search.js"}
 	return f, nil
 }
@@ -84,7 +84,7 @@ type indexEntry struct {
 func (s *builder) indexPage(number int) view {
 	pages, entries := s.index.Alphabet, s.alphabet()
 	url := pages[number]
-	v := &indexPage{frame: s.frame(url, "index", kindIndex, "Index from A to Z", "")}
+	v := &indexPage{frame: s.frame(url, "index", "Index from A to Z", "")}
 	v.Description = "Every rule, core principle, anti-pattern, id, and document by name."
 	for i, e := range entries {
 		name, on := initial(e.key), i*len(pages)/len(entries)

@@ -18,7 +18,6 @@ import (
 	"atelier/internal/config"
 	"atelier/internal/corpus"
 	"atelier/site/search"
-	"atelier/site/search/searchtest"
 )
 
 // ownIndex is the index of this repository, and the bytes of its text.
@@ -63,23 +62,23 @@ type judgement struct {
 func judgements(t *testing.T) []judgement {
 	t.Helper()
 	var out []judgement
-	searchtest.ReadJSON(t, "search/testdata/judged.json", &out)
+	readJSON(t, "search/testdata/judged.json", &out)
 	return out
 }
 
 // runClient runs the minified client, which needs node.
-func runClient(t *testing.T, x *search.Index, texts, queries []string) searchtest.Output {
+func runClient(t *testing.T, x *search.Index, texts, queries []string) clientOutput {
 	t.Helper()
 	client, err := clientScript()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return searchtest.Run(t, client, slices.Collect(x.Shards()), "search/testdata/client.js", texts, queries)
+	return runNode(t, client, slices.Collect(x.Shards()), "search/testdata/client.js", texts, queries)
 }
 
 // TestClientCases holds the client to the table of cases.
 func TestClientCases(t *testing.T) {
-	table := searchtest.Cases(t, "search/testdata/cases.json")
+	table := readCases(t, "search/testdata/cases.json")
 	var texts, queries []string
 	for _, c := range table.Words {
 		texts = append(texts, c.Text)
@@ -122,7 +121,7 @@ func TestEqualWords(t *testing.T) {
 
 // TestStems holds that the client joins the inflections of a word.
 func TestStems(t *testing.T) {
-	cases := searchtest.Cases(t, "search/testdata/cases.json").Stems
+	cases := readCases(t, "search/testdata/cases.json").Stems
 	var texts []string
 	for _, c := range cases {
 		texts = append(texts, strings.Join(c.Words, " "))
@@ -144,8 +143,8 @@ func (j judgement) answeredBy(url string) bool {
 }
 
 // rank is the place of the first right result, from 1, or 0.
-func (j judgement) rank(results []searchtest.Result) int {
-	return slices.IndexFunc(results, func(r searchtest.Result) bool { return j.answeredBy(r.URL) }) + 1
+func (j judgement) rank(results []searchResult) int {
+	return slices.IndexFunc(results, func(r searchResult) bool { return j.answeredBy(r.URL) }) + 1
 }
 
 // TestJudgedQueries asks the client the judged queries of this repository's
@@ -188,7 +187,7 @@ func TestJudgedQueries(t *testing.T) {
 }
 
 // measureAnswers holds what the first results of each query load to its budget.
-func measureAnswers(t *testing.T, x *search.Index, queries []string, answers []searchtest.Answer) {
+func measureAnswers(t *testing.T, x *search.Index, queries []string, answers []searchAnswer) {
 	t.Helper()
 	sizes := map[string]int{}
 	for s := range x.Shards() {

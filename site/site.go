@@ -6,7 +6,6 @@ package site
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"embed"
 	"fmt"
 	"html/template"
@@ -39,13 +38,6 @@ var templates = sync.OnceValues(func() (*template.Template, error) {
 
 //go:embed assets
 var assetFiles embed.FS
-
-// A File is one file of the site.
-type File struct {
-	// Path is slash-separated and relative to the site's root.
-	Path    string
-	Content []byte
-}
 
 // A Sink takes a file of the site, whose content write gives it. Several goroutines call a
 // sink at the same time.
@@ -96,7 +88,6 @@ type plan struct {
 	options   Options
 	fsys      fs.FS
 	templates *template.Template
-	claimed   map[string]string
 	addresses *corpus.Addresses
 	index     corpus.IndexPages
 	// What one page or another needs is made when it is asked for first, since
@@ -177,31 +168,33 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	site.pages = append(s.pages(), s.furtherFiles()...)
 	site.pages = append(site.pages, s.summaries(site.pages)...)
 	site.byURL = make(map[string]*page, len(site.pages))
-	s.claimed = make(map[string]string, len(site.pages)+len(site.assets))
-	for i := range site.pages {
-		p := &site.pages[i]
-		if err := s.claim(p.url, p.source); err != nil {
-			return nil, err
-		}
-		site.byURL[p.url] = p
+	for i, p := range site.pages {
+		site.byURL[p.url] = &site.pages[i]
 	}
-	own, err := s.ownAssets()
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range own {
-		if err := s.claim(f.Path, "a built-in file of the site"); err != nil {
-			return nil, err
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(site.assets)) {
-		if err := s.claim(name, site.assets[name]); err != nil {
-			return nil, err
-		}
-	}
-	s.claimed = nil
 	site.shards = sync.OnceValue(func() []search.Shard { return slices.Collect(s.searchIndex().Shards()) })
-	return site, nil
+	return site, site.collision()
+}
+
+// collision returns an error if two files have the same path, even if only on a file system that ignores case.
+func (s *Site) collision() (err error) {
+	sources := make(map[string]string, len(s.pages)+len(s.assets))
+	claim := func(name, source string) {
+		key := corpus.FoldPath(name)
+		if other, taken := sources[key]; taken && err == nil {
+			err = fmt.Errorf("%s and %s would both be written to %s: rename one of them", other, source, name)
+		}
+		sources[key] = source
+	}
+	for _, p := range s.pages {
+		claim(p.url, p.source)
+	}
+	for _, name := range append(s.builder.ownAssets(), ".nojekyll") {
+		claim(name, "a built-in file of the site")
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.assets)) {
+		claim(name, s.assets[name])
+	}
+	return err
 }
 
 func byDocument(found []*diag.Diagnostic) map[string][]*diag.Diagnostic {
@@ -218,15 +211,6 @@ func (s *Site) WithFindings(found []*diag.Diagnostic) *Site {
 	out := *s
 	out.builder = &builder{plan: s.builder.plan, findings: byDocument(found)}
 	return &out
-}
-
-// Build renders a whole site in memory. Files are sorted by path.
-func Build(c *corpus.Corpus, fsys fs.FS, o Options) ([]File, error) {
-	site, err := Prepare(c, fsys, o)
-	if err != nil {
-		return nil, err
-	}
-	return site.Files()
 }
 
 // Open opens a file of the corpus that the site copies; ok is false if the site has
@@ -288,22 +272,6 @@ func (s *Site) Paths() []string {
 	return out
 }
 
-// Files are all files of the site, sorted by path.
-func (s *Site) Files() ([]File, error) {
-	var files []File
-	var mu sync.Mutex
-	err := s.Each(context.Background(), func(path string, write func(io.Writer) error) error {
-		var b bytes.Buffer
-		err := write(&b)
-		mu.Lock()
-		defer mu.Unlock()
-		files = append(files, File{path, b.Bytes()})
-		return err
-	})
-	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
-	return files, err
-}
-
 func contentWriter(content []byte) func(io.Writer) error {
 	return func(w io.Writer) error {
 		_, err := w.Write(content)
@@ -349,20 +317,12 @@ func (s *builder) assets() map[string]string {
 	return out
 }
 
-// ownAssets are the files of the site itself. The script that draws diagrams is large,
-// so it is only among them if a document has one.
-func (s *builder) ownAssets() ([]File, error) {
+// ownAssets returns the paths of the built-in files. The diagram script is large, so it is
+// included only if a document has a diagram.
+func (s *builder) ownAssets() []string {
 	diagrams := slices.ContainsFunc(s.corpus.Documents, func(d *corpus.Document) bool { return d.Counts().Diagrams > 0 })
-	var files []File
-	err := fs.WalkDir(assetFiles, "assets", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || !diagrams && strings.Contains(name, "mermaid") {
-			return err
-		}
-		data, err := assetFiles.ReadFile(name)
-		files = append(files, File{Path: name, Content: data})
-		return err
-	})
-	return append(files, File{Path: ".nojekyll"}), err
+	names, _ := fs.Glob(assetFiles, "assets/*") // the pattern is valid
+	return slices.DeleteFunc(names, func(name string) bool { return !diagrams && strings.Contains(name, "mermaid") })
 }
 
 // pages lists every page of the site.
@@ -438,7 +398,7 @@ func (s *builder) hostedMissing(w io.Writer) error {
 
 // missing is the 404 page of a site below root.
 func (s *builder) missing(root string, w io.Writer) error {
-	f := s.frame(root+corpus.NotFoundPage, "missing", kindMissing, "Not found", "")
+	f := s.frame(root+corpus.NotFoundPage, "missing", "Not found", "")
 	f.Description = "This page doesn't exist."
 	return s.render(f, w)
 }

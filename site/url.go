@@ -1,7 +1,6 @@
 package site
 
 import (
-	"fmt"
 	"net/url"
 	"path"
 	"strings"
@@ -121,15 +120,4 @@ func (s *builder) elsewhere(ref *corpus.Reference) string {
 		return ""
 	}
 	return s.repositoryURL("blob", ref.Path)
-}
-
-// claim reserves a path of the site. Two sources that would land on one path,
-// also where a file system ignores case, are an error that names both.
-func (s *builder) claim(name, source string) error {
-	key := corpus.FoldPath(name)
-	if other, taken := s.claimed[key]; taken {
-		return fmt.Errorf("%s and %s would both be written to %s: rename one of them", other, source, name)
-	}
-	s.claimed[key] = source
-	return nil
 }

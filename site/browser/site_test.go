@@ -3,6 +3,7 @@ package browser
 import (
 	"bytes"
 	"context"
+	"io"
 	"io/fs"
 	"maps"
 	"mime"
@@ -43,19 +44,30 @@ func build(fsys fs.FS, options func(*corpus.Corpus) site.Options) (*built, error
 	if err != nil {
 		return nil, err
 	}
-	files, err := site.Build(c, fsys, options(c))
+	prepared, err := site.Prepare(c, fsys, options(c))
 	if err != nil {
 		return nil, err
 	}
 	out := &built{files: map[string][]byte{}, kinds: map[string][]string{}}
-	for _, f := range files {
-		out.files[f.Path] = f.Content
-		if path.Ext(f.Path) != ".html" {
+	var mu sync.Mutex
+	err = prepared.Each(context.Background(), func(name string, write func(io.Writer) error) error {
+		var b bytes.Buffer
+		err := write(&b)
+		mu.Lock()
+		defer mu.Unlock()
+		out.files[name] = b.Bytes()
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range slices.Sorted(maps.Keys(out.files)) {
+		if path.Ext(name) != ".html" {
 			continue
 		}
-		out.pages = append(out.pages, f.Path)
-		if m := bodyKind.FindSubmatch(f.Content); m != nil {
-			out.kinds[string(m[1])] = append(out.kinds[string(m[1])], f.Path)
+		out.pages = append(out.pages, name)
+		if m := bodyKind.FindSubmatch(out.files[name]); m != nil {
+			out.kinds[string(m[1])] = append(out.kinds[string(m[1])], name)
 		}
 	}
 	return out, nil
@@ -125,7 +137,14 @@ func ready(t testing.TB, once func() (*built, error)) *built {
 // TestKinds holds that the two sites have a page of every kind that there is:
 // what follows looks at pages kind by kind.
 func TestKinds(t *testing.T) {
-	for _, kind := range site.Kinds() {
+	kinds := []string{"home", "principle", "core-principle", "print", "search", "index", "missing", "redirect"}
+	for _, k := range []corpus.Kind{
+		corpus.KindCore, corpus.KindFirstPrinciples, corpus.KindDerived, corpus.KindRegister,
+		corpus.KindManifest, corpus.KindRoadmap, corpus.KindPage, corpus.KindGenerated,
+	} {
+		kinds = append(kinds, string(k))
+	}
+	for _, kind := range kinds {
 		if len(odd(t).kinds[kind]) == 0 {
 			t.Errorf("testdata/odd.txtar has no page of the kind %q: add one", kind)
 		}
@@ -135,11 +154,11 @@ func TestKinds(t *testing.T) {
 	}
 	for _, b := range []*built{own(t), odd(t)} {
 		n := 0
-		for _, pages := range b.kinds {
-			n += len(pages)
+		for _, kind := range kinds {
+			n += len(b.kinds[kind])
 		}
 		if n != len(b.pages) {
-			t.Errorf("%d pages of a kind, %d pages", n, len(b.pages))
+			t.Errorf("only %d of %d pages have a kind that this test lists", n, len(b.pages))
 		}
 	}
 	// Each page that gathers is one of a kind, unless it is a document's.

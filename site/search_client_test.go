@@ -1,6 +1,4 @@
-// Package searchtest reads the shared cases of the search and runs the browser's
-// client under node. Only tests import it.
-package searchtest
+package site
 
 import (
 	"bytes"
@@ -9,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -16,8 +15,8 @@ import (
 	"atelier/site/search"
 )
 
-// A Table is the table of cases that holds for both languages.
-type Table struct {
+// A searchCases is the table of cases that holds for both languages.
+type searchCases struct {
 	Words []struct {
 		Text         string
 		Words, Terms []string
@@ -34,51 +33,51 @@ type Table struct {
 		IDs                   []string
 		Title, Headings, Body string
 	}
-	Rankings []Ranking
+	Rankings []ranking
 }
 
-// A Ranking is a query, and the tiers and labels of what it finds.
-type Ranking struct {
+// A ranking is a query, and the tiers and labels of what it finds.
+type ranking struct {
 	Query string
 	Want  []string
 	// Only is how many of the first results are compared, all where it is 0.
 	Only int
 }
 
-// A Result is one as the client gives it.
-type Result struct {
+// A searchResult is one as the client gives it.
+type searchResult struct {
 	URL   string `json:"url"`
 	Tier  int    `json:"tier"`
 	Score int    `json:"score"`
 	Label string `json:"label"`
 }
 
-// An Answer is what the client gives for a query, and the scripts it loaded for
+// An searchAnswer is what the client gives for a query, and the scripts it loaded for
 // the results that are seen first.
-type Answer struct {
-	First     []string    `json:"first"`
-	Results   []Result    `json:"results"`
-	Missing   []string    `json:"missing"`
-	Corrected [][2]string `json:"corrected"`
+type searchAnswer struct {
+	First     []string       `json:"first"`
+	Results   []searchResult `json:"results"`
+	Missing   []string       `json:"missing"`
+	Corrected [][2]string    `json:"corrected"`
 }
 
-// Output is what the client makes of texts and queries: the words of each text
+// clientOutput is what the client makes of texts and queries: the words of each text
 // with their stems, and the answers.
-type Output struct {
+type clientOutput struct {
 	Words, Stems [][]string
-	Answers      []Answer
+	Answers      []searchAnswer
 }
 
-// Cases reads the table.
-func Cases(t testing.TB, name string) *Table {
+// readCases reads the table.
+func readCases(t testing.TB, name string) *searchCases {
 	t.Helper()
-	var table Table
-	ReadJSON(t, name, &table)
+	var table searchCases
+	readJSON(t, name, &table)
 	return &table
 }
 
-// ReadJSON reads a file of test data.
-func ReadJSON(t testing.TB, name string, into any) {
+// readJSON reads a file of test data.
+func readJSON(t testing.TB, name string, into any) {
 	t.Helper()
 	data, err := os.ReadFile(name)
 	if err != nil {
@@ -92,7 +91,7 @@ func ReadJSON(t testing.TB, name string, into any) {
 }
 
 // Index is the index of the table's units.
-func (table *Table) Index() *search.Index {
+func (table *searchCases) Index() *search.Index {
 	pages := map[int][]*search.Unit{}
 	for i, u := range table.Units {
 		pages[u.Page] = append(pages[u.Page], &search.Unit{
@@ -108,7 +107,7 @@ func (table *Table) Index() *search.Index {
 }
 
 // Check compares results with what is wanted.
-func (c Ranking) Check(t testing.TB, results []Result) {
+func (c ranking) Check(t testing.TB, results []searchResult) {
 	t.Helper()
 	got := []string{}
 	for _, r := range results {
@@ -123,10 +122,10 @@ func (c Ranking) Check(t testing.TB, results []Result) {
 	}
 }
 
-// Run answers queries with a client's script over the shards of an index, and
+// runNode answers queries with a client's script over the shards of an index, and
 // cuts texts into words. Without node the test is skipped, or fails where
 // ATELIER_REQUIRE_ALL=1.
-func Run(t testing.TB, client []byte, shards []search.Shard, harness string, texts, queries []string) Output {
+func runNode(t testing.TB, client []byte, shards []search.Shard, harness string, texts, queries []string) clientOutput {
 	t.Helper()
 	node, err := exec.LookPath("node")
 	if err != nil {
@@ -157,9 +156,34 @@ func Run(t testing.TB, client []byte, shards []search.Shard, harness string, tex
 	if err != nil {
 		t.Fatalf("node: %v\n%s", err, stderr.String())
 	}
-	var result Output
+	var result clientOutput
 	if err := json.Unmarshal(output, &result); err != nil {
 		t.Fatal(err)
 	}
 	return result
+}
+
+func TestWords(t *testing.T) {
+	for _, c := range readCases(t, "search/testdata/cases.json").Words {
+		if diff := cmp.Diff(c.Words, append([]string{}, search.Words(c.Text)...)); diff != "" {
+			t.Errorf("words of %q (-want +got):\n%s", c.Text, diff)
+		}
+		if diff := cmp.Diff(c.Terms, slices.AppendSeq([]string{}, search.Terms(c.Text))); diff != "" {
+			t.Errorf("terms of %q (-want +got):\n%s", c.Text, diff)
+		}
+	}
+}
+
+// TestShards holds that shards do not depend on anything but the units.
+func TestShards(t *testing.T) {
+	cases := readCases(t, "search/testdata/cases.json")
+	first := slices.Collect(cases.Index().Shards())
+	for range 5 {
+		if !slices.Equal(first, slices.Collect(cases.Index().Shards())) {
+			t.Fatal("two indexes of the same units differ")
+		}
+	}
+	if names := len(slices.Collect(search.New(nil).Shards())); names != 2 {
+		t.Errorf("an index of nothing has %d shards, want the directory and the spelling", names)
+	}
 }

@@ -1,0 +1,3 @@
+// Package browser tests the site in a real browser and with an HTML validator.
+// CONTRIBUTING.md lists the tools that the tests need. If a tool is missing, its tests are skipped.
+package browser
