@@ -50,7 +50,7 @@ type segment struct {
 	New  bool
 }
 
-func (s *builder) changesPage() (view, error) {
+func (s *builder) changesPage() view {
 	url := s.changesURL()
 	v := &changesPage{frame: s.gatheredFrame(url, "changes", "Changes", inChanges)}
 	v.Description = "Changes to the rules, week by week."
@@ -69,7 +69,7 @@ func (s *builder) changesPage() (view, error) {
 		}
 		v.Weeks = append(v.Weeks, entry)
 	}
-	return v, nil
+	return v
 }
 
 // news is the place of a kind of change among the others.

@@ -16,44 +16,44 @@ import (
 // collections lists the pages that gather something from all documents.
 func (s *builder) collections() []page {
 	var out []page
-	of := func(d *corpus.Domain, url string, render func(*builder) (view, error)) {
+	of := func(d *corpus.Domain, url string, render func(*builder) view) {
 		if url != "" {
 			out = append(out, page{url: url, source: "the page " + url, domain: d, render: render})
 		}
 	}
-	add := func(url string, render func(*builder) (view, error)) { of(nil, url, render) }
+	add := func(url string, render func(*builder) view) { of(nil, url, render) }
 	add(s.index.Domains, (*builder).domainsPage)
 	add(s.index.Checklists, (*builder).reviewPage)
-	add(s.index.AntiPatterns, func(s *builder) (view, error) { return s.antiPatternsPage(s.index.AntiPatterns), nil })
+	add(s.index.AntiPatterns, func(s *builder) view { return s.antiPatternsPage(s.index.AntiPatterns) })
 	if s.corpus.Divided() {
 		patterns := s.patternCounts()
 		for _, d := range s.corpus.Domains {
 			if patterns[d] > 0 {
 				page := s.corpus.GatheredPage(s.index.AntiPatterns, d)
-				of(d, page, func(s *builder) (view, error) { return s.antiPatternsPage(page), nil })
+				of(d, page, func(s *builder) view { return s.antiPatternsPage(page) })
 			}
 			page := s.corpus.GatheredPage(s.index.Checklists, d)
-			of(d, page, func(s *builder) (view, error) { return s.reviewOf(page, d), nil })
+			of(d, page, func(s *builder) view { return s.reviewOf(page, d) })
 		}
 	}
 	add(s.changesURL(), (*builder).changesPage)
-	add(s.index.Decisions, func(s *builder) (view, error) {
-		return s.registerOf(s.index.Decisions, "Decisions", func(k corpus.RegisterKind) bool { return k == corpus.Decisions }), nil
+	add(s.index.Decisions, func(s *builder) view {
+		return s.registerOf(s.index.Decisions, "Decisions", func(k corpus.RegisterKind) bool { return k == corpus.Decisions })
 	})
-	add(s.index.IDs, func(s *builder) (view, error) {
-		return s.registerOf(s.index.IDs, "Requirements and ideas", func(k corpus.RegisterKind) bool { return k != corpus.Decisions }), nil
+	add(s.index.IDs, func(s *builder) view {
+		return s.registerOf(s.index.IDs, "Requirements and ideas", func(k corpus.RegisterKind) bool { return k != corpus.Decisions })
 	})
 	add(s.index.Phases, (*builder).phasesPage)
 	for _, g := range s.galleries() {
-		add(g.url, func(s *builder) (view, error) { return s.galleryIndex(g), nil })
+		add(g.url, func(s *builder) view { return s.galleryIndex(g) })
 		for _, d := range s.corpus.Domains {
 			if g.has(d) {
-				of(d, s.corpus.PartPage(g.url, d), func(s *builder) (view, error) { return s.galleryPart(g, d), nil })
+				of(d, s.corpus.PartPage(g.url, d), func(s *builder) view { return s.galleryPart(g, d) })
 			}
 		}
 	}
 	for _, d := range s.corpus.Domains {
-		of(d, d.PrintPage(), func(s *builder) (view, error) { return s.printDomain(d), nil })
+		of(d, d.PrintPage(), func(s *builder) view { return s.printDomain(d) })
 	}
 	if coverage := s.corpus.CoveragePage(); len(s.corpus.Domains) > 0 && !s.corpus.HasDocumentAt(coverage) {
 		add(coverage, (*builder).coveragePage)

@@ -400,7 +400,7 @@ func (s *builder) render(v view, w io.Writer) error {
 	if f.Description == "" {
 		f.Description = f.Title
 	}
-	return s.templates.ExecuteTemplate(w, f.Template, v)
+	return templates().ExecuteTemplate(w, f.Template, v)
 }
 
 // numeral is a number as text, "" for none.

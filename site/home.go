@@ -60,7 +60,7 @@ type changed struct {
 // mostDomains is the most domains that the home page lists.
 const mostDomains = 40
 
-func (s *builder) home() (view, error) {
+func (s *builder) home() view {
 	const url = corpus.HomePage
 	p := &homePage{frame: s.frame(url, "home", s.options.Title, "")}
 	p.Description = "Engineering principles, what breaks them, and the documents that apply them."
@@ -70,7 +70,7 @@ func (s *builder) home() (view, error) {
 	if s.plain() {
 		p.Headline = cmp.Or(p.Headline, s.options.Title)
 		p.Groups = s.homeFolders()
-		return p, nil
+		return p
 	}
 	rules := 0
 	for _, d := range s.corpus.Domains {
@@ -88,7 +88,7 @@ func (s *builder) home() (view, error) {
 	p.Questions = s.homeQuestions(url)
 	p.Changes = s.changesURL()
 	p.Lately = s.lately(url, 6)
-	return p, nil
+	return p
 }
 
 // homeText shows the index or readme of the corpus: its title as the headline, its

@@ -41,7 +41,7 @@ func (s *builder) generated(name, page string) string {
 // execute fills a template that is a part of a page.
 func (s *builder) execute(name string, data any) string {
 	var b strings.Builder
-	if err := s.templates.ExecuteTemplate(&b, name, data); err != nil {
+	if err := templates().ExecuteTemplate(&b, name, data); err != nil {
 		panic(fmt.Sprintf("the template %s: %v", name, err)) // a mistake of this package
 	}
 	return b.String()
@@ -60,12 +60,12 @@ func (s *builder) matrixURL() string {
 }
 
 // matrixPage is the matrix of a corpus that has no matrix document.
-func (s *builder) matrixPage() (view, error) {
+func (s *builder) matrixPage() view {
 	url := s.matrixURL()
 	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Matrix", inMatrix), Lead: "The core principles behind each rule."}
 	v.Description, v.Side = v.Lead, s.matrixSide()
 	v.Text = template.HTML(s.generated(matrix.Principles, url)) // escaped by the template
-	return v, nil
+	return v
 }
 
 // matrixSide leads to the domains within the matrix.
@@ -204,14 +204,14 @@ func (s *builder) coverage(page, label string, wanted func(*corpus.Domain) bool)
 }
 
 // coveragePage is the coverage of a corpus that has no document for it.
-func (s *builder) coveragePage() (view, error) {
+func (s *builder) coveragePage() view {
 	url := s.corpus.CoveragePage()
 	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Coverage", inMatrix), Lead: "How many rules of each domain derive from each core principle."}
 	v.Description = v.Lead
 	table := s.coverage(url, "Domain", func(*corpus.Domain) bool { return true })
 	table.Gaps = s.gaps(url)
 	v.Text = template.HTML(s.execute("coverage", table)) // escaped by the template
-	return v, nil
+	return v
 }
 
 // domainsPage lists the domains, which core principles they rest on, and which refer to
@@ -244,7 +244,7 @@ type relianceLink struct {
 // domainsURL is the page that lists the domains; the home page if there is only one.
 func (s *builder) domainsURL() string { return cmp.Or(s.index.Domains, corpus.HomePage) }
 
-func (s *builder) domainsPage() (view, error) {
+func (s *builder) domainsPage() view {
 	url := s.index.Domains
 	v := &domainsPage{frame: s.gatheredFrame(url, "domains", "Domains", inDomains)}
 	rules := 0
@@ -265,7 +265,7 @@ func (s *builder) domainsPage() (view, error) {
 	if !s.corpus.Divided() {
 		v.References = s.reliances(url)
 	}
-	return v, nil
+	return v
 }
 
 // reliances are the references between domains, by the domain that refers.

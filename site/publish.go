@@ -42,7 +42,7 @@ func (s *builder) summaries(pages []page) []page {
 // redirect is a page that leads to another, without a script.
 func (s *builder) redirect(url, source, target, fragment, title string) page {
 	return page{url: url, source: source, write: func(s *builder, w io.Writer) error {
-		return s.templates.ExecuteTemplate(w, "redirect.html", struct {
+		return templates().ExecuteTemplate(w, "redirect.html", struct {
 			Title, Link, Root, Canonical string
 		}{title, relative(url, target, fragment), rootOf(url), s.canonical(target)})
 	}}

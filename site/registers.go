@@ -334,7 +334,7 @@ func (s *builder) phaseLink(name, url string) template.HTML {
 }
 
 // phasesPage lists the phases of the roadmap, each with its documents and ids.
-func (s *builder) phasesPage() (view, error) {
+func (s *builder) phasesPage() view {
 	url := s.index.Phases
 	v := &registerPage{frame: s.gatheredFrame(url, "register", "Phases", ""), Filter: s.filter(url, "Filter"), Lead: "All phases in order, each with its documents."}
 	v.Description = v.Lead
@@ -347,7 +347,7 @@ func (s *builder) phasesPage() (view, error) {
 		g := &v.Groups[len(v.Groups)-1]
 		g.Entries = append(g.Entries, s.phaseEntry(p, url))
 	}
-	return v, nil
+	return v
 }
 
 func (s *builder) phaseEntry(p *phase, url string) registered {

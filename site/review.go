@@ -76,10 +76,10 @@ func (s *plan) newAsked() map[*corpus.Document][]*review.Item {
 	return out
 }
 
-func (s *builder) reviewPage() (view, error) {
+func (s *builder) reviewPage() view {
 	url := s.index.Checklists
 	if !s.corpus.Divided() {
-		return s.reviewOf(url, s.byName()...), nil
+		return s.reviewOf(url, s.byName()...)
 	}
 	v := &collectionPage{frame: s.gatheredFrame(url, "collection", "Review a change", inReview), Lead: "Mistakes to look for in a change, grouped by domain."}
 	v.Description, v.Rows = v.Lead, s.parts(url, func(d *corpus.Domain) int {
@@ -89,7 +89,7 @@ func (s *builder) reviewPage() (view, error) {
 		}
 		return n
 	})
-	return v, nil
+	return v
 }
 
 // reviewOf is the page for reviewers of some domains.

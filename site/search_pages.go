@@ -3,7 +3,7 @@ package site
 import (
 	"bytes"
 	"cmp"
-	"embed"
+	_ "embed"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,8 +18,11 @@ import (
 	"atelier/site/search"
 )
 
-//go:embed client/*.js
-var clientFiles embed.FS
+//go:embed client/rank.js
+var rankScript string
+
+//go:embed client/box.js
+var boxScript string
 
 // searchFiles adds the documents outside of domains to the index. Then it gives the scripts of
 // the search to a sink.
@@ -41,25 +44,18 @@ func shardURL(s search.Shard) string { return corpus.SearchShards + s.Name + ".j
 
 // clientScript is the client as one small script.
 var clientScript = sync.OnceValues(func() ([]byte, error) {
-	var source, out bytes.Buffer
-	for _, name := range []string{"client/rank.js", "client/box.js"} {
-		data, err := clientFiles.ReadFile(name)
-		if err != nil {
-			return nil, err
-		}
-		source.Write(data)
-	}
-	if err := js.Minify(minify.New(), &out, &source, nil); err != nil {
-		return nil, fmt.Errorf("the script of the search: %w", err)
+	var out bytes.Buffer
+	if err := js.Minify(minify.New(), &out, strings.NewReader(rankScript+boxScript), nil); err != nil {
+		return nil, fmt.Errorf("cannot minify the search script: %w", err)
 	}
 	return out.Bytes(), nil
 })
 
 // searchPage is the page of the search; the script fills in the results.
-func (s *builder) searchPage() (view, error) {
+func (s *builder) searchPage() view {
 	f := s.frame(corpus.SearchPage, "search", "Search", "")
 	f.Description, f.Scripts = "Search the rules, what breaks them, and the documents that apply them.", []string{"search.js"}
-	return f, nil
+	return f
 }
 
 // An indexPage lists by name everything that has one.

@@ -29,11 +29,11 @@ import (
 //go:embed templates/*.html
 var templateFiles embed.FS
 
-var templates = sync.OnceValues(func() (*template.Template, error) {
-	return template.New("").Funcs(template.FuncMap{
+var templates = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("").Funcs(template.FuncMap{
 		"columns": func(n int) int { return n + 1 },
 		"link":    row.link, "links": links, "textLinks": textLinks, "bare": bare, "entries": entries,
-	}).ParseFS(templateFiles, "templates/*.html")
+	}).ParseFS(templateFiles, "templates/*.html"))
 })
 
 //go:embed assets
@@ -87,7 +87,6 @@ type plan struct {
 	corpus    *corpus.Corpus
 	options   Options
 	fsys      fs.FS
-	templates *template.Template
 	addresses *corpus.Addresses
 	index     corpus.IndexPages
 	// What one page or another needs is made when it is asked for first, since
@@ -111,7 +110,7 @@ type page struct {
 	url    string
 	source string         // what it is made from, for messages
 	domain *corpus.Domain // whose documents must be open to render it, or nil
-	render func(*builder) (view, error)
+	render func(*builder) view
 	write  func(*builder, io.Writer) error
 }
 
@@ -153,11 +152,6 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	for _, d := range c.Documents {
 		s.outlines[d] = corpus.Remember(func() *outline { return s.newOutline(d) })
 		s.identified[d] = sync.OnceValue(func() *identified { return s.newIdentified(d) })
-	}
-	var err error
-	s.templates, err = templates()
-	if err != nil {
-		return nil, err
 	}
 	if s.options.Title == "" {
 		s.options.Title = s.ownTitle()
@@ -290,18 +284,13 @@ func (s *Site) copy(url string, w io.Writer) error {
 	return err
 }
 
-func (s *builder) writePage(p page, w io.Writer) error {
-	write := p.write
-	if write == nil {
-		write = func(s *builder, w io.Writer) error {
-			v, err := p.render(s)
-			if err != nil {
-				return err
-			}
-			return s.render(v, w)
-		}
+func (s *builder) writePage(p page, w io.Writer) (err error) {
+	if p.render != nil {
+		err = s.render(p.render(s), w)
+	} else {
+		err = p.write(s, w)
 	}
-	if err := write(s, w); err != nil {
+	if err != nil {
 		return fmt.Errorf("%s: %w", p.url, err)
 	}
 	return nil
@@ -332,7 +321,7 @@ func (s *builder) pages() []page {
 		if s.documentURL(d) == corpus.HomePage {
 			continue // the home page begins with it
 		}
-		out = append(out, page{url: s.documentURL(d), source: d.Path, domain: d.Domain, render: func(s *builder) (view, error) { return s.document(d), nil }})
+		out = append(out, page{url: s.documentURL(d), source: d.Path, domain: d.Domain, render: func(s *builder) view { return s.document(d) }})
 	}
 	for _, d := range s.corpus.Domains {
 		seen := map[int]bool{}
@@ -341,12 +330,12 @@ func (s *builder) pages() []page {
 				continue // a second definition of the number is a finding
 			}
 			seen[p.Number] = true
-			out = append(out, page{url: p.Page(), source: d.First.Path + " " + p.ID(), domain: d, render: func(s *builder) (view, error) { return s.principle(p, i), nil }})
+			out = append(out, page{url: p.Page(), source: d.First.Path + " " + p.ID(), domain: d, render: func(s *builder) view { return s.principle(p, i) }})
 		}
 	}
 	for _, core := range s.corpus.Cores {
 		if s.corpus.CoreByNumber(core.Number) == core {
-			out = append(out, page{url: core.Page(), source: core.Document.Path + " " + core.ID(), render: func(s *builder) (view, error) { return s.core(core), nil }})
+			out = append(out, page{url: core.Page(), source: core.Document.Path + " " + core.ID(), render: func(s *builder) view { return s.core(core) }})
 		}
 	}
 	if len(s.corpus.Domains) > 0 && !s.corpus.HasDocumentAt(s.corpus.MatrixPage()) {
@@ -355,7 +344,7 @@ func (s *builder) pages() []page {
 	out = append(out, s.collections()...)
 	out = append(out, page{url: corpus.SearchPage, source: "the search page", render: (*builder).searchPage})
 	for i, url := range s.index.Alphabet {
-		out = append(out, page{url: url, source: "the index from A to Z", render: func(s *builder) (view, error) { return s.indexPage(i), nil }})
+		out = append(out, page{url: url, source: "the index from A to Z", render: func(s *builder) view { return s.indexPage(i) }})
 	}
 	return append(out, page{url: "404.html", source: "the 404 page", write: (*builder).hostedMissing})
 }
