@@ -186,7 +186,7 @@ func addedDocuments(list []*changes.Change) map[string]bool {
 
 // documentEntry is the entry of a week for the violations of a document.
 func (s *builder) documentEntry(w *week, d *corpus.Document, url string) *weekEntry {
-	text, link, did := s.nameOf(d), relative(url, s.documentURL(d), ""), s.placeOf(d)
+	text, link, did := s.nameOf(d), s.documentLink(url, d), s.placeOf(d)
 	for i := range w.Entries {
 		if w.Entries[i].Text == text && w.Entries[i].Did == did {
 			return &w.Entries[i]
@@ -269,8 +269,8 @@ func (s *builder) nameEntry(e *weekEntry, named corpus.Named, url string) {
 		e.Text, e.URL, place = patternName(named.AntiPattern), relative(url, s.patternPage(named.AntiPattern), named.AntiPattern.ID), "anti-pattern"
 	case named.Document != nil:
 		d := named.Document
-		e.Text, e.URL, place = s.nameOf(d), relative(url, s.documentURL(d), ""), s.placeOf(d)
-		if d.Domain != nil && d == d.Domain.First {
+		e.Text, e.URL, place = s.nameOf(d), s.documentLink(url, d), s.placeOf(d)
+		if isOverview(d) {
 			place = fmt.Sprintf("domain with %s and %s", count(len(d.Domain.Principles), "rule"), count(len(d.Domain.Documents), "document"))
 		}
 	default:

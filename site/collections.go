@@ -47,7 +47,7 @@ func (s *builder) collections() []page {
 	for _, g := range s.galleries() {
 		add(g.url, func(s *builder) view { return s.galleryIndex(g) })
 		for _, d := range s.corpus.Domains {
-			if g.has(d) {
+			if g.size(d) > 0 {
 				of(d, s.corpus.PartPage(g.url, d), func(s *builder) view { return s.galleryPart(g, d) })
 			}
 		}
@@ -60,9 +60,6 @@ func (s *builder) collections() []page {
 	}
 	return out
 }
-
-// shortKey is the name of a domain for addresses.
-func (s *plan) shortKey(d *corpus.Domain) string { return s.corpus.ShortKey(d) }
 
 // A gallery gathers things of one kind: a page lists the domains, and each domain has a
 // page of its own.
@@ -88,9 +85,6 @@ func (s *builder) galleries() []gallery {
 	return slices.DeleteFunc(all, func(g gallery) bool { return g.url == "" })
 }
 
-// has reports whether a domain has anything for a gallery.
-func (g gallery) has(d *corpus.Domain) bool { return g.size(d) > 0 }
-
 // size is the number of things that a domain has for a gallery.
 func (g gallery) size(d *corpus.Domain) int {
 	n := 0
@@ -110,26 +104,21 @@ func (g gallery) size(d *corpus.Domain) int {
 // collectionPage is the page of a gallery, or that of one domain in it.
 type collectionPage struct {
 	*frame
-	Lead   string
 	Rows   []row
-	Groups []exhibitGroup
-}
-
-type exhibitGroup struct {
-	ID, Title, URL string
-	Entries        []exhibit
+	Groups groups[exhibit]
 }
 
 func (s *builder) galleryIndex(g gallery) view {
-	v := &collectionPage{frame: s.gatheredFrame(g.url, "collection", g.title, ""), Lead: g.lead}
-	v.Description, v.Rows = g.lead, s.parts(g.url, g.size)
+	v := &collectionPage{frame: s.gatheredFrame(g.url, "collection", g.title, "")}
+	v.Lead = g.lead
+	v.Rows = s.parts(g.url, g.size)
 	return v
 }
 
 // parts are the parts of a page by domain, each with the number of things that it has.
 func (s *builder) parts(url string, size func(*corpus.Domain) int) []row {
 	var out []row
-	for _, d := range s.byName() {
+	for _, d := range byName(s.corpus.Domains) {
 		if n := size(d); n > 0 {
 			out = append(out, row{Text: domainTitle(d), URL: relative(url, s.corpus.PartPage(url, d), ""), Below: fmt.Sprint(n)})
 		}
@@ -145,10 +134,10 @@ func (s *builder) galleryPart(g gallery, d *corpus.Domain) view {
 	v.Description = v.Title + ": " + v.Lead
 	v.Crumbs = []row{{Text: g.title, URL: relative(url, g.url, "")}, {Text: domainTitle(d)}}
 	for _, e := range g.entries(s, d, url) {
-		i := slices.IndexFunc(v.Groups, func(other exhibitGroup) bool { return other.URL == e.Group.URL })
+		i := slices.IndexFunc(v.Groups, func(other group[exhibit]) bool { return other.URL == e.Group.URL })
 		if i < 0 {
 			i = len(v.Groups)
-			v.Groups = append(v.Groups, exhibitGroup{ID: fmt.Sprintf("A-%d", i+1), Title: e.Group.Text, URL: e.Group.URL})
+			v.Groups = append(v.Groups, group[exhibit]{ID: fmt.Sprintf("A-%d", i+1), Title: e.Group.Text, URL: e.Group.URL})
 			v.Contents = append(v.Contents, row{Text: e.Group.Text, URL: fmt.Sprintf("#A-%d", i+1)})
 		}
 		v.hold(e.HTML)
@@ -160,13 +149,9 @@ func (s *builder) galleryPart(g gallery, d *corpus.Domain) view {
 // ruleRow is a rule as the heading of what belongs to it; that of no rule is the domain.
 func (s *builder) ruleRow(p *corpus.Principle, d *corpus.Domain, url string) row {
 	if p == nil {
-		return row{Text: "Other", URL: relative(url, s.documentURL(d.First), "")}
+		return row{Text: "Other", URL: s.documentLink(url, d.First)}
 	}
-	text := p.ID() + " " + brief(p.Title)
-	if p.Domain != d {
-		text = domainTitle(p.Domain) + " " + text
-	}
-	return row{Text: text, URL: relative(url, p.Page(), "")}
+	return row{Text: idIn(d, p) + " " + brief(p.Title), URL: relative(url, p.Page(), "")}
 }
 
 // violationsOf are the violations of a domain, a list for each rule.
@@ -245,7 +230,7 @@ func (s *builder) comparisonsOf(d *corpus.Domain, url string) []exhibit {
 		for _, t := range doc.Tables {
 			if t.IsComparison() {
 				e := s.exhibitOf(doc, t.Section, s.outline(doc).tables[t.Span.Start], t.Span.Start, url)
-				e.Group = row{Text: s.titleFrom(doc, d), URL: relative(url, s.documentURL(doc), "")}
+				e.Group = row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc)}
 				out = append(out, e)
 			}
 		}
@@ -255,7 +240,7 @@ func (s *builder) comparisonsOf(d *corpus.Domain, url string) []exhibit {
 
 // exhibitOf shows a block of a document with the paragraph that introduces it.
 func (s *builder) exhibitOf(d *corpus.Document, sec *parse.Section, n ast.Node, at int, url string) exhibit {
-	e := exhibit{Title: s.nameOf(d), URL: relative(url, s.documentURL(d), ""), Where: s.nameOf(d)}
+	e := exhibit{Title: s.nameOf(d), URL: s.documentLink(url, d), Where: s.nameOf(d)}
 	if inText(d, sec) != nil {
 		e.Title, e.URL = brief(sec.Title), relative(url, s.documentURL(d), s.headingAnchor(d, sec))
 	}
@@ -290,7 +275,7 @@ func (s *builder) introduction(d *corpus.Document, sec *parse.Section, before in
 // heading; nil if there is none.
 func (s *builder) ruleOf(d *corpus.Document, sec *parse.Section) *corpus.Principle {
 	for ; sec != nil; sec = sec.Parent {
-		if d.Domain != nil && d == d.Domain.First {
+		if isOverview(d) {
 			for _, p := range d.Domain.Principles {
 				if p.Section == sec {
 					return p

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"html/template"
+	"net/url"
 	"path"
 	"slices"
 	"strings"
@@ -66,7 +67,7 @@ func (s *builder) document(d *corpus.Document) view {
 
 // nameOf is the title of a document's page: that of a domain for its first principles.
 func (s *plan) nameOf(d *corpus.Document) string {
-	if d.Domain != nil && d == d.Domain.First {
+	if isOverview(d) {
 		return domainTitle(d.Domain)
 	}
 	return shortTitle(d)
@@ -91,13 +92,13 @@ func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 	if s.index.Checklists != "" {
 		v.Checklist = relative(url, s.corpus.GatheredPage(s.index.Checklists, d.Domain), s.checkID(d))
 	}
-	v.Crumbs = []row{{Text: domainTitle(d.Domain), URL: relative(url, s.documentURL(d.Domain.First), "")}, {Text: v.Name}}
+	v.Crumbs = []row{{Text: domainTitle(d.Domain), URL: s.documentLink(url, d.Domain.First)}, {Text: v.Name}}
 	documents := d.Domain.Documents
 	if i := slices.Index(documents, d); i > 0 {
-		v.Previous = row{Text: s.nameOf(documents[i-1]), URL: relative(url, s.documentURL(documents[i-1]), "")}
+		v.Previous = row{Text: s.nameOf(documents[i-1]), URL: s.documentLink(url, documents[i-1])}
 	}
 	if i := slices.Index(documents, d); i+1 < len(documents) {
-		v.Next = row{Text: s.nameOf(documents[i+1]), URL: relative(url, s.documentURL(documents[i+1]), "")}
+		v.Next = row{Text: s.nameOf(documents[i+1]), URL: s.documentLink(url, documents[i+1])}
 	}
 	if !first {
 		v.Title += " · " + domainTitle(d.Domain)
@@ -107,7 +108,7 @@ func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 	v.Crumbs[0] = row{Text: "Domains", URL: relative(url, s.domainsURL(), "")}
 	for _, doc := range documents {
 		if doc != d {
-			v.Documents = append(v.Documents, row{Text: nameIn(doc), URL: relative(url, s.documentURL(doc), ""), Below: s.sizeOf(doc)})
+			v.Documents = append(v.Documents, row{Text: nameIn(doc), URL: s.documentLink(url, doc), Below: s.sizeOf(doc)})
 		}
 	}
 	for _, p := range d.Domain.Principles {
@@ -174,7 +175,7 @@ func (s *builder) articleOf(d *corpus.Document, url string) template.HTML {
 // their short name, all others what is written.
 func (s *builder) headingOf(d *corpus.Document, url string) template.HTML {
 	title, untitled := titleOf(d)
-	short := d.Domain != nil && d == d.Domain.First || strings.HasSuffix(d.Title, derivedTitle)
+	short := isOverview(d) || strings.HasSuffix(d.Title, derivedTitle)
 	if untitled || title != nil && short {
 		return template.HTML(html.EscapeString(s.nameOf(d)))
 	}
@@ -250,7 +251,7 @@ func (s *builder) contents(d *corpus.Document) []row {
 	depths := s.outline(d).depths
 	for _, sec := range d.Sections {
 		if depths[sec] == 2 && !sec.Block.Generated {
-			out = append(out, row{Text: brief(sec.Title), URL: "#" + escapeFragment(s.headingAnchor(d, sec))})
+			out = append(out, row{Text: brief(sec.Title), URL: "#" + url.PathEscape(s.headingAnchor(d, sec))})
 		}
 	}
 	if len(out) < 2 {
@@ -274,7 +275,7 @@ func (s *builder) linkedFrom(d *corpus.Document, url string) []row {
 	for _, ref := range s.links()[d] {
 		if ref.Applies == nil && !seen[ref.From] {
 			seen[ref.From] = true
-			out = append(out, row{Text: s.titleFrom(ref.From, d.Domain), URL: relative(url, s.documentURL(ref.From), "")})
+			out = append(out, row{Text: s.titleFrom(ref.From, d.Domain), URL: s.documentLink(url, ref.From)})
 		}
 	}
 	return out

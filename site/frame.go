@@ -6,7 +6,6 @@ import (
 	"html"
 	"html/template"
 	"io"
-	"net/url"
 	"path"
 	"slices"
 	"strings"
@@ -27,13 +26,6 @@ type row struct {
 	// Card is what a reader sees on hover: see [builder.card].
 	Card    template.HTMLAttr
 	Current bool
-}
-
-// link is the entry as a link.
-func (r row) link() template.HTML {
-	var b strings.Builder
-	r.writeLink(&b)
-	return template.HTML(b.String()) // escaped by writeLink
 }
 
 // links are entries as links, each within HTML. Every page has some dozen, and a template
@@ -111,6 +103,8 @@ type frame struct {
 	Template, Kind string
 	// Title is for the browser, Name the heading of the page.
 	Title, Name, Description string
+	// Lead is the sentence below the heading, and the default description.
+	Lead string
 
 	*shell
 	Canonical, Policy string
@@ -219,16 +213,10 @@ func (s *builder) placeholder() string {
 
 // bar is the places that a reader goes to from anywhere.
 func (s *builder) bar(root, section string) []row {
-	var out []row
-	for _, r := range []struct{ text, target string }{
+	return siteLinks(root, section, []siteLink{
 		{inDomains, s.index.Domains}, {inAntiPatterns, s.index.AntiPatterns}, {inReview, s.index.Checklists}, {inMatrix, s.matrixURL()}, {inChanges, s.changesURL()},
 		{"Docs", s.docsURL()},
-	} {
-		if r.target != "" {
-			out = append(out, row{Text: r.text, URL: root + escapePath(r.target), Current: r.text == section})
-		}
-	}
-	return out
+	})
 }
 
 // docsURL is the start page of the docs folder next to the principles, or "".
@@ -241,13 +229,19 @@ func (s *builder) docsURL() string {
 
 // foot lists the pages that the bar has no room for.
 func (s *builder) foot(root string) []row {
-	var out []row
-	for _, r := range []struct{ text, target string }{
+	return siteLinks(root, "", []siteLink{
 		{"Index from A to Z", corpus.AlphabetPage}, {"Violations", s.index.Violations}, {"Examples", s.index.Examples}, {"Comparisons", s.index.Comparisons},
 		{"Decisions", s.index.Decisions}, {"Requirements", s.index.IDs}, {"Phases", s.index.Phases}, {"For language models", corpus.LLMsFile},
-	} {
+	})
+}
+
+type siteLink struct{ text, target string }
+
+// siteLinks returns a row for each link whose page exists.
+func siteLinks(root, current string, all []siteLink) (out []row) {
+	for _, r := range all {
 		if r.target != "" {
-			out = append(out, row{Text: r.text, URL: root + escapePath(r.target)})
+			out = append(out, row{Text: r.text, URL: root + escapePath(r.target), Current: r.text == current})
 		}
 	}
 	return out
@@ -271,7 +265,7 @@ func nearby(list []row) []row {
 // as deep as root tells. It is the same on each of them.
 func (s *builder) menu(root string) []homeGroup {
 	groups := []homeGroup{{Title: "Domains"}, {Title: "Languages"}, {Title: "Documents"}}
-	for _, d := range s.byName() {
+	for _, d := range byName(s.corpus.Domains) {
 		group := &groups[0]
 		if isLanguage(d) {
 			group = &groups[1]
@@ -354,11 +348,7 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 		out.Up = &row{Text: "All domains", URL: relative(url, s.index.Domains, "")}
 	}
 	for _, doc := range d.Documents {
-		r := row{Text: nameIn(doc), URL: relative(url, s.documentURL(doc), ""), Current: s.documentURL(doc) == url}
-		if doc == d.First {
-			r.Text = "Overview"
-		}
-		out.Links = append(out.Links, r)
+		out.Links = append(out.Links, row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.documentURL(doc) == url})
 	}
 	out.Links = nearby(out.Links)
 	if !rules {
@@ -381,7 +371,7 @@ func (s *builder) folderSide(url string) *side {
 	}
 	for _, d := range s.corpus.Documents {
 		if d.Domain == nil && path.Dir(s.documentURL(d)) == folder {
-			out.Links = append(out.Links, row{Text: shortTitle(d), URL: relative(url, s.documentURL(d), ""), Current: s.documentURL(d) == url})
+			out.Links = append(out.Links, row{Text: shortTitle(d), URL: s.documentLink(url, d), Current: s.documentURL(d) == url})
 		}
 	}
 	if len(out.Links) < 2 {
@@ -397,9 +387,7 @@ func isLanguage(d *corpus.Domain) bool { return matrix.IsLanguage(d) }
 // render fills the template of a page.
 func (s *builder) render(v view, w io.Writer) error {
 	f := v.Frame()
-	if f.Description == "" {
-		f.Description = f.Title
-	}
+	f.Description = cmp.Or(f.Description, f.Lead, f.Title)
 	return templates().ExecuteTemplate(w, f.Template, v)
 }
 
@@ -410,6 +398,3 @@ func numeral(n int) string {
 	}
 	return fmt.Sprint(n)
 }
-
-// escapeFragment encodes an id for the end of an address.
-func escapeFragment(id string) string { return url.PathEscape(id) }

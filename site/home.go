@@ -16,7 +16,7 @@ import (
 // homePage is the front page: what the site is, a search, and the ways in.
 type homePage struct {
 	*frame
-	Headline, Lead string
+	Headline string
 	// Examples are searches to try.
 	Examples []row
 	Chain    *chain
@@ -72,10 +72,7 @@ func (s *builder) home() view {
 		p.Groups = s.homeFolders()
 		return p
 	}
-	rules := 0
-	for _, d := range s.corpus.Domains {
-		rules += len(d.Principles)
-	}
+	rules := len(s.principles)
 	if p.Headline == "" {
 		p.Headline = count(rules, "rule") + " of engineering, each with its reason"
 		p.Lead = "Look up what went wrong, read the rule behind it, and check for it in your next review."
@@ -210,10 +207,7 @@ func (s *builder) homeExamples(c *chain) []row {
 }
 
 func (s *builder) homeCores(p *homePage) {
-	rules := 0
-	for _, d := range s.corpus.Domains {
-		rules += len(d.Principles)
-	}
+	rules := len(s.principles)
 	for _, core := range s.corpus.Cores {
 		n := len(s.corpus.DerivedFrom(core))
 		p.Cores = append(p.Cores, coreShare{core.ID(), brief(core.Title), escapePath(core.Page()), count(n, "rule"), 100 * n / max(rules, 1)})
@@ -236,22 +230,27 @@ func numberWord(n int) string {
 // homeDomains are the domains, and the languages apart, each with its documents.
 func (s *builder) homeDomains(rules int) []homeGroup {
 	domains := homeGroup{ID: "A-domains", Title: "Domains", Class: "cols-3"}
-	languages := homeGroup{Title: "Languages", Class: "docs"}
 	if matrix := s.matrixURL(); matrix != "" {
 		domains.More = &row{Text: fmt.Sprintf("All %d rules in one table", rules), URL: escapePath(matrix)}
-	}
-	for _, d := range s.largestDomains() {
-		if isLanguage(d) {
-			languages.Rows = append(languages.Rows, s.domainRow(d, corpus.HomePage))
-		} else {
-			domains.Rows = append(domains.Rows, s.domainRow(d, corpus.HomePage))
-		}
 	}
 	if n := len(s.corpus.Cores); n > 1 {
 		domains.Legend = fmt.Sprintf("The squares are C1 to C%d", s.corpus.Cores[n-1].Number)
 	}
 	if n := len(s.corpus.Domains); n > mostDomains {
 		domains.More = &row{Text: fmt.Sprintf("All %d domains", n), URL: s.index.Domains}
+	}
+	return s.domainGroups(domains, s.largestDomains(), corpus.HomePage)
+}
+
+// domainGroups adds domains to a group, and languages to a second group. It omits empty groups.
+func (s *builder) domainGroups(domains homeGroup, all []*corpus.Domain, url string) []homeGroup {
+	languages := homeGroup{Title: "Languages", Class: "docs"}
+	for _, d := range all {
+		if isLanguage(d) {
+			languages.Rows = append(languages.Rows, s.domainRow(d, url))
+		} else {
+			domains.Rows = append(domains.Rows, s.domainRow(d, url))
+		}
 	}
 	return slices.DeleteFunc([]homeGroup{domains, languages}, func(g homeGroup) bool { return len(g.Rows) == 0 })
 }
@@ -260,20 +259,11 @@ func (s *builder) homeDomains(rules int) []homeGroup {
 func (s *plan) largestDomains() []*corpus.Domain {
 	out := slices.Clone(s.corpus.Domains)
 	slices.SortStableFunc(out, func(a, b *corpus.Domain) int { return cmp.Compare(len(b.Documents), len(a.Documents)) })
-	out = out[:min(len(out), mostDomains)]
-	sortByName(out)
-	return out
+	return byName(out[:min(len(out), mostDomains)])
 }
 
-// byName are the domains in the order of their names.
-func (s *plan) byName() []*corpus.Domain {
-	out := slices.Clone(s.corpus.Domains)
-	sortByName(out)
-	return out
-}
-
-func sortByName(domains []*corpus.Domain) {
-	slices.SortStableFunc(domains, func(a, b *corpus.Domain) int {
+func byName(domains []*corpus.Domain) []*corpus.Domain {
+	return slices.SortedStableFunc(slices.Values(domains), func(a, b *corpus.Domain) int {
 		return cmp.Compare(strings.ToLower(domainTitle(a)), strings.ToLower(domainTitle(b)))
 	})
 }
@@ -286,11 +276,8 @@ func (s *builder) domainRow(d *corpus.Domain, url string) row {
 			names = append(names, nameIn(doc))
 		}
 	}
-	below := strings.Join(names, ", ")
-	if below == "" {
-		below = count(len(d.Principles), "rule")
-	}
-	return row{Text: domainTitle(d), URL: relative(url, s.documentURL(d.First), ""), Below: below, Strip: s.domainStrip(d)}
+	below := cmp.Or(strings.Join(names, ", "), count(len(d.Principles), "rule"))
+	return row{Text: domainTitle(d), URL: s.documentLink(url, d.First), Below: below, Strip: s.domainStrip(d)}
 }
 
 // homeQuestions are what reviewers ask first, from the table of personas if a page has
@@ -303,15 +290,15 @@ func (s *builder) homeQuestions(url string) []row {
 				continue
 			}
 			for _, r := range t.Rows {
-				question, reviews := columnOf(r, "first question"), columnOf(r, "reviews")
-				if question == nil || reviews == nil || len(out) == 4 {
+				question, reviews := r.Cell("first question"), r.Cell("reviews")
+				if question == nil || question.Span.Len() == 0 || reviews == nil || len(out) == 4 {
 					continue
 				}
 				names, lists := s.reviewedBy(d, reviews)
 				if len(names) == 0 {
 					continue
 				}
-				link := relative(url, s.documentURL(d), "")
+				link := s.documentLink(url, d)
 				if s.index.Checklists != "" {
 					link = relative(url, s.index.Checklists, "")
 				}
@@ -329,7 +316,7 @@ func (s *builder) homeQuestions(url string) []row {
 // for reviewers.
 func (s *builder) reviewedBy(d *corpus.Document, cell *parse.Block) (names, lists []string) {
 	for _, m := range cell.Mentions {
-		if ref := d.Reference(m); ref != nil && ref.Target != nil && ref.Target.Domain != nil && ref.Target == ref.Target.Domain.First {
+		if ref := d.Reference(m); ref != nil && ref.Target != nil && isOverview(ref.Target) {
 			names = append(names, domainTitle(ref.Target.Domain))
 			lists = append(lists, s.checkID(ref.Target))
 		}
@@ -353,7 +340,7 @@ func (s *builder) lately(url string, most int) []changed {
 		if d == d.Domain.First {
 			text, in = in, "Overview"
 		}
-		out = append(out, changed{row{Text: text, URL: relative(url, s.documentURL(d), ""), Below: in}, at.Format("2006-01-02"), at.Format("2 Jan")})
+		out = append(out, changed{row{Text: text, URL: s.documentLink(url, d), Below: in}, at.Format("2006-01-02"), at.Format("2 Jan")})
 	}
 	return out
 }

@@ -61,7 +61,7 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 			}
 		}
 	}
-	if d.Domain != nil && d.Domain.First == d {
+	if isOverview(d) {
 		for _, p := range d.Domain.Principles {
 			if p.Row != nil {
 				row(p.Row.Span, "trace-"+p.Anchor())

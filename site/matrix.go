@@ -14,7 +14,6 @@ import (
 // A gatheredPage is one with a heading, a lead, and text that is made from the corpus.
 type gatheredPage struct {
 	*frame
-	Lead string
 	Text template.HTML
 }
 
@@ -62,8 +61,9 @@ func (s *builder) matrixURL() string {
 // matrixPage is the matrix of a corpus that has no matrix document.
 func (s *builder) matrixPage() view {
 	url := s.matrixURL()
-	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Matrix", inMatrix), Lead: "The core principles behind each rule."}
-	v.Description, v.Side = v.Lead, s.matrixSide()
+	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Matrix", inMatrix)}
+	v.Lead = "The core principles behind each rule."
+	v.Side = s.matrixSide()
 	v.Text = template.HTML(s.generated(matrix.Principles, url)) // escaped by the template
 	return v
 }
@@ -76,7 +76,7 @@ func (s *builder) matrixSide() *side {
 	out := &side{Title: "By domain"}
 	for _, d := range s.corpus.Domains {
 		if !isLanguage(d) {
-			out.Links = append(out.Links, row{Text: domainTitle(d), URL: "#A-in-" + s.shortKey(d), Strip: s.domainStrip(d)})
+			out.Links = append(out.Links, row{Text: domainTitle(d), URL: "#A-in-" + s.corpus.ShortKey(d), Strip: s.domainStrip(d)})
 		}
 	}
 	return out
@@ -85,14 +85,9 @@ func (s *builder) matrixSide() *side {
 // A matrixTable has a column for each core principle, and a row for each rule.
 type matrixTable struct {
 	Columns []row
-	Groups  []matrixGroup
+	Groups  groups[matrixRule]
 	Note    string
 	All     string // where the rules of languages are counted, or ""
-}
-
-type matrixGroup struct {
-	ID, Title string
-	Rules     []matrixRule
 }
 
 type matrixRule struct {
@@ -109,16 +104,16 @@ func (s *builder) matrixTable(page string) matrixTable {
 			languages += len(d.Principles)
 			continue
 		}
-		g := matrixGroup{ID: "A-in-" + s.shortKey(d), Title: domainTitle(d)}
+		g := group[matrixRule]{ID: "A-in-" + s.corpus.ShortKey(d), Title: domainTitle(d)}
 		for _, p := range d.Principles {
-			r := matrixRule{row: row{Text: brief(p.Title), Number: fmt.Sprint(p.Number), URL: relative(page, p.Page(), "")}, Cells: make([]string, len(t.Columns))}
+			r := matrixRule{row: principleRow(page, p, fmt.Sprint(p.Number)), Cells: make([]string, len(t.Columns))}
 			for i, n := range p.CoreNumbers() {
 				at := slices.IndexFunc(t.Columns, func(c row) bool { return c.Number == fmt.Sprintf("C%d", n) })
 				if at >= 0 {
-					r.Cells[at] = map[bool]string{true: "p", false: "o"}[i == 0]
+					r.Cells[at] = cellClass(i)
 				}
 			}
-			g.Rules = append(g.Rules, r)
+			g.Entries = append(g.Entries, r)
 		}
 		t.Groups = append(t.Groups, g)
 	}
@@ -142,11 +137,9 @@ func (s *builder) columns(page string) []row {
 		return out
 	}
 	highest := 0
-	for _, d := range s.corpus.Domains {
-		for _, p := range d.Principles {
-			for _, n := range p.CoreNumbers() {
-				highest = max(highest, n)
-			}
+	for _, p := range s.principles {
+		for _, n := range p.CoreNumbers() {
+			highest = max(highest, n)
 		}
 	}
 	for n := 1; n <= min(highest, mostColumns); n++ {
@@ -161,41 +154,33 @@ type coverageTable struct {
 	Columns []row
 	Rows    []coverageRow
 	All     coverageRow
-	Gaps    []homeGroup
+	Gaps    groups[row]
 }
 
 type coverageRow struct {
 	row
 	Principles, Documents, Violations int
-	Cells                             []coverageCell
-}
-
-type coverageCell struct {
-	Count int
-	Heat  int // from 0 to 5
+	Cells                             []int
 }
 
 func (s *builder) coverage(page, label string, wanted func(*corpus.Domain) bool) coverageTable {
 	t := coverageTable{Label: label, Columns: s.columns(page)}
-	t.All.Cells = make([]coverageCell, len(t.Columns))
+	t.All.Cells = make([]int, len(t.Columns))
 	for _, d := range s.corpus.Domains {
 		if !wanted(d) {
 			continue
 		}
-		r := coverageRow{row: row{Text: domainTitle(d), URL: relative(page, s.documentURL(d.First), "")}, Principles: len(d.Principles), Documents: len(d.Documents), Cells: make([]coverageCell, len(t.Columns))}
+		r := coverageRow{row: row{Text: domainTitle(d), URL: s.documentLink(page, d.First)}, Principles: len(d.Principles), Documents: len(d.Documents), Cells: make([]int, len(t.Columns))}
 		for _, doc := range d.Documents {
 			r.Violations += len(doc.StatedViolations())
 		}
 		for _, p := range d.Principles {
 			for _, n := range p.CoreNumbers() {
 				if at := slices.IndexFunc(t.Columns, func(c row) bool { return c.Number == fmt.Sprintf("C%d", n) }); at >= 0 {
-					r.Cells[at].Count++
-					t.All.Cells[at].Count++
+					r.Cells[at]++
+					t.All.Cells[at]++
 				}
 			}
-		}
-		for i := range r.Cells {
-			r.Cells[i].Heat = min(r.Cells[i].Count, 5)
 		}
 		t.All.Principles, t.All.Documents, t.All.Violations = t.All.Principles+r.Principles, t.All.Documents+r.Documents, t.All.Violations+r.Violations
 		t.Rows = append(t.Rows, r)
@@ -206,8 +191,8 @@ func (s *builder) coverage(page, label string, wanted func(*corpus.Domain) bool)
 // coveragePage is the coverage of a corpus that has no document for it.
 func (s *builder) coveragePage() view {
 	url := s.corpus.CoveragePage()
-	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Coverage", inMatrix), Lead: "How many rules of each domain derive from each core principle."}
-	v.Description = v.Lead
+	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Coverage", inMatrix)}
+	v.Lead = "How many rules of each domain derive from each core principle."
 	table := s.coverage(url, "Domain", func(*corpus.Domain) bool { return true })
 	table.Gaps = s.gaps(url)
 	v.Text = template.HTML(s.execute("coverage", table)) // escaped by the template
@@ -218,27 +203,23 @@ func (s *builder) coveragePage() view {
 // which.
 type domainsPage struct {
 	*frame
-	Lead       string
 	Groups     []homeGroup
 	Coverage   coverageTable
-	References []reliance
+	References groups[relianceTo]
 }
 
-// A reliance is what one domain refers to.
-type reliance struct {
-	Title string
-	To    []relianceTo
-}
-
+// A relianceTo has the references from one domain to another.
 type relianceTo struct {
-	row
-	Links []relianceLink
+	Text, URL string
+	Count     int
+	Links     []*relianceLink
 }
 
 // A relianceLink joins two documents; Remark says that it leads to a later one.
 type relianceLink struct {
-	From, To      row
-	Count, Remark string
+	From, To row
+	Count    int
+	Remark   string
 }
 
 // domainsURL is the page that lists the domains; the home page if there is only one.
@@ -247,20 +228,8 @@ func (s *builder) domainsURL() string { return cmp.Or(s.index.Domains, corpus.Ho
 func (s *builder) domainsPage() view {
 	url := s.index.Domains
 	v := &domainsPage{frame: s.gatheredFrame(url, "domains", "Domains", inDomains)}
-	rules := 0
-	languages := homeGroup{Title: "Languages", Class: "docs"}
-	domains := homeGroup{Title: "All domains", Class: "cols-3"}
-	for _, d := range s.byName() {
-		rules += len(d.Principles)
-		if isLanguage(d) {
-			languages.Rows = append(languages.Rows, s.domainRow(d, url))
-		} else {
-			domains.Rows = append(domains.Rows, s.domainRow(d, url))
-		}
-	}
-	v.Groups = slices.DeleteFunc([]homeGroup{domains, languages}, func(g homeGroup) bool { return len(g.Rows) == 0 })
-	v.Lead = fmt.Sprintf("%s in %s.", count(rules, "rule"), count(len(s.corpus.Domains), "domain"))
-	v.Description = v.Lead
+	v.Groups = s.domainGroups(homeGroup{Title: "All domains", Class: "cols-3"}, byName(s.corpus.Domains), url)
+	v.Lead = fmt.Sprintf("%s in %s.", count(len(s.principles), "rule"), count(len(s.corpus.Domains), "domain"))
 	v.Coverage = s.coverage(url, "Domain", func(*corpus.Domain) bool { return true })
 	if !s.corpus.Divided() {
 		v.References = s.reliances(url)
@@ -269,32 +238,76 @@ func (s *builder) domainsPage() view {
 }
 
 // reliances are the references between domains, by the domain that refers.
-func (s *builder) reliances(url string) []reliance {
-	var out []reliance
-	last := -1
-	s.structure().each(func(i, _ int, p *pair) {
-		if i != last {
-			last = i
-			out = append(out, reliance{Title: domainTitle(p.from)})
+func (s *builder) reliances(url string) (out groups[relianceTo]) {
+	links := s.crossings(url)
+	for _, from := range s.corpus.Domains {
+		for _, to := range s.corpus.Domains {
+			between := links[[2]*corpus.Domain{from, to}]
+			if len(between) == 0 {
+				continue
+			}
+			slices.SortStableFunc(between, func(a, b *relianceLink) int { return cmp.Compare(b.Count, a.Count) })
+			r := relianceTo{Text: domainTitle(to), URL: s.documentLink(url, to.First), Links: between}
+			for _, l := range between {
+				r.Count += l.Count
+			}
+			out.add(from.Path, domainTitle(from), r)
 		}
-		to := relianceTo{row: row{Text: domainTitle(p.to), URL: relative(url, s.documentURL(p.to.First), ""), Count: fmt.Sprint(p.count)}}
-		for _, l := range p.sorted() {
-			link := relianceLink{
-				From: row{Text: s.titleFrom(l.from, p.from), URL: relative(url, s.documentURL(l.from), "")},
-				To:   row{Text: s.titleFrom(l.to, p.to), URL: relative(url, s.documentURL(l.to), "")},
-			}
-			if l.count > 1 {
-				link.Count = fmt.Sprintf("×%d", l.count)
-			}
-			switch {
-			case l.acknowledged:
-				link.Remark = "acknowledged back-link"
-			case l.back:
-				link.Remark = "back-link"
-			}
-			to.Links = append(to.Links, link)
+	}
+	return out
+}
+
+// crossings counts the references between documents, for each pair of different domains.
+func (s *builder) crossings(url string) map[[2]*corpus.Domain][]*relianceLink {
+	out := map[[2]*corpus.Domain][]*relianceLink{}
+	links := map[[2]*corpus.Document]*relianceLink{}
+	end := func(d *corpus.Document) row { return row{Text: s.titleFrom(d, d.Domain), URL: s.documentLink(url, d)} }
+	for _, x := range s.corpus.Crossings() {
+		from, to := x.From, x.Target
+		if to == nil && x.Domain != nil {
+			to = x.Domain.First
 		}
-		out[len(out)-1].To = append(out[len(out)-1].To, to)
-	})
+		if from.Domain == nil || to == nil || to.Domain == nil || to.Domain == from.Domain {
+			continue
+		}
+		documents, domains := [2]*corpus.Document{from, to}, [2]*corpus.Domain{from.Domain, to.Domain}
+		if links[documents] == nil {
+			links[documents] = &relianceLink{From: end(from), To: end(to), Remark: s.backLink(from, to)}
+			out[domains] = append(out[domains], links[documents])
+		}
+		links[documents].Count++
+	}
+	return out
+}
+
+// backLink returns the remark for a link to a document that was written later, or "".
+func (s *builder) backLink(from, to *corpus.Document) string {
+	switch {
+	case from.Row == nil || to.Row == nil || to.Row.Place <= from.Row.Place:
+		return ""
+	case s.corpus.Manifest.Acknowledges(from.Path, to.Path) != nil:
+		return "acknowledged back-link"
+	}
+	return "back-link"
+}
+
+// gaps returns the anti-patterns and principles that no text covers yet.
+func (s *builder) gaps(page string) (out groups[row]) {
+	for _, a := range s.corpus.AntiPatterns {
+		named := slices.ContainsFunc(s.corpus.AntiPatternUses(a.ID), func(ref *corpus.Reference) bool { return ref.From.Domain != nil })
+		if a.Domain != nil && !named && s.corpus.AntiPattern(a.ID) == a {
+			out.add("patterns", "Anti-patterns that no document mentions",
+				row{Text: patternName(a), URL: relative(page, s.patternPage(a), a.ID)})
+		}
+	}
+	for _, d := range s.corpus.Documents {
+		for _, p := range d.Applied {
+			if slices.ContainsFunc(s.corpus.SectionsOf(p), func(a *corpus.AnnotatedSection) bool { return a.Document == d }) {
+				continue
+			}
+			out.add("sections", "Rules that a document applies but has no section for",
+				row{Text: s.titleFrom(d, d.Domain) + ": " + brief(p.Title), URL: relative(page, p.Page(), "")})
+		}
+	}
 	return out
 }

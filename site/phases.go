@@ -44,7 +44,7 @@ func (s *builder) phases() []*phase {
 		for name, row := range d.RoadmapPhases() {
 			p := get(name)
 			p.row, p.from = row, d
-			if cell := columnOf(row, "name"); cell != nil {
+			if cell := row.Cell("name"); cell != nil {
 				p.title = cell.Prose.Text
 			}
 		}

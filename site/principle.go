@@ -19,36 +19,11 @@ type principlePage struct {
 	Why     string
 	Because []row
 	Text    template.HTML
-	Keeps   groupedRows
-	Breaks  groupedBreaks
-	Depends []dependency
+	Keeps   groups[row]
+	Breaks  groups[breakRow]
+	Depends groups[row]
 	// BuildsOn are the rules of other domains that its text refers to.
 	BuildsOn []row
-}
-
-type groupedRows struct {
-	Count  int
-	Groups []rowGroup
-}
-
-// A rowGroup is what one document has to say.
-type rowGroup struct {
-	Title   string
-	Entries []keepRow
-}
-
-type keepRow struct {
-	Text, URL, Shows string
-}
-
-type groupedBreaks struct {
-	Count  int
-	Groups []breakGroup
-}
-
-type breakGroup struct {
-	Title   string
-	Entries []breakRow
 }
 
 // A breakRow is a violation, and the anti-pattern that it is.
@@ -57,18 +32,13 @@ type breakRow struct {
 	Pattern *row
 }
 
-type dependency struct {
-	Title string
-	Links []row
-}
-
 func (s *builder) principle(p *corpus.Principle, index int) view {
 	url := p.Page()
 	d := p.Domain
 	v := &principlePage{frame: s.frame(url, "principle", p.Title, inDomains)}
 	v.Title = brief(p.Title) + " · " + domainTitle(d) + " " + p.ID()
 	v.Description = shorten(s.statementText(d.First, p.Statement), 160)
-	v.Crumbs = []row{{Text: domainTitle(d), URL: relative(url, s.documentURL(d.First), "")}, {Text: p.ID()}}
+	v.Crumbs = []row{{Text: domainTitle(d), URL: s.documentLink(url, d.First)}, {Text: p.ID()}}
 	v.Side = s.domainSide(d, url, true)
 	v.Twin, v.Print = relative(url, corpus.MarkdownTwin(url), ""), relative(url, d.PrintPage(), "")
 	if s.index.Checklists != "" {
@@ -85,10 +55,10 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Depends, v.BuildsOn = s.depends(p, url), s.buildsOn(p, url)
 	v.Contents = contentsOf(v)
 	if index > 0 {
-		v.Previous = row{Text: brief(d.Principles[index-1].Title), URL: relative(url, d.Principles[index-1].Page(), "")}
+		v.Previous = principleRow(url, d.Principles[index-1], "")
 	}
 	if index+1 < len(d.Principles) {
-		v.Next = row{Text: brief(d.Principles[index+1].Title), URL: relative(url, d.Principles[index+1].Page(), "")}
+		v.Next = principleRow(url, d.Principles[index+1], "")
 	}
 	return v
 }
@@ -96,10 +66,10 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 // contentsOf are the parts of a rule's page that there are.
 func contentsOf(v *principlePage) []row {
 	var out []row
-	if v.Keeps.Count > 0 {
+	if len(v.Keeps) > 0 {
 		out = append(out, row{Text: "How to follow it", URL: "#A-keeps"})
 	}
-	if v.Breaks.Count > 0 {
+	if len(v.Breaks) > 0 {
 		out = append(out, row{Text: "What breaks it", URL: "#A-breaks"})
 	}
 	if len(v.Depends) > 0 {
@@ -134,44 +104,30 @@ func (s *plan) statementText(d *corpus.Document, span source.Span) string {
 // because is the strip of a rule unfolded: a cell for each core principle, and the
 // reason in those that count. Without a strip only those are listed.
 func (s *builder) because(p *corpus.Principle, url string) []row {
-	cells := map[int]row{}
+	var listed, cells []row
+	byNumber := map[int]row{}
 	for i, n := range p.CoreNumbers() {
-		r := row{Text: s.coreName(n), URL: relative(url, s.matrixURL(), ""), Reason: p.Reason(n), Class: "o"}
-		if i == 0 {
-			r.Class = "p"
-		}
+		r := row{Text: s.coreName(n), URL: relative(url, s.matrixURL(), ""), Reason: p.Reason(n), Class: cellClass(i)}
 		if core := s.corpus.CoreByNumber(n); core != nil {
 			r.URL = relative(url, core.Page(), "")
 		}
-		cells[n] = r
+		listed, byNumber[n] = append(listed, r), r
 	}
-	var out []row
 	if !s.hasStrips() {
-		for _, n := range p.CoreNumbers() {
-			out = append(out, cells[n])
-		}
-		return out
+		return listed
 	}
 	for _, core := range s.corpus.Cores {
-		out = append(out, cells[core.Number])
+		cells = append(cells, byNumber[core.Number])
 	}
-	return out
+	return cells
 }
 
 // keeps are the sections about a rule, by document.
-func (s *builder) keeps(p *corpus.Principle, url string) groupedRows {
-	var out groupedRows
+func (s *builder) keeps(p *corpus.Principle, url string) (out groups[row]) {
 	for _, sec := range s.corpus.SectionsOf(p) {
 		title := s.titleFrom(sec.Document, p.Domain)
-		i := slices.IndexFunc(out.Groups, func(g rowGroup) bool { return g.Title == title })
-		if i < 0 {
-			i = len(out.Groups)
-			out.Groups = append(out.Groups, rowGroup{Title: title})
-		}
-		out.Count++
-		out.Groups[i].Entries = append(out.Groups[i].Entries, keepRow{
-			brief(sec.Title), relative(url, s.documentURL(sec.Document), s.headingAnchor(sec.Document, sec.Section)), showsOf(sec.Section),
-		})
+		link := relative(url, s.documentURL(sec.Document), s.headingAnchor(sec.Document, sec.Section))
+		out.add(title, title, row{Text: brief(sec.Title), URL: link, Below: showsOf(sec.Section)})
 	}
 	return out
 }
@@ -204,23 +160,17 @@ func showsOf(sec *parse.Section) string {
 }
 
 // breaks are the violations of a rule, by document.
-func (s *builder) breaks(p *corpus.Principle, url string) groupedBreaks {
-	var out groupedBreaks
+func (s *builder) breaks(p *corpus.Principle, url string) groups[breakRow] {
+	var out groups[breakRow]
 	for _, v := range s.corpus.ViolationsOf(p) {
 		title := s.titleFrom(v.Document, p.Domain)
-		i := slices.IndexFunc(out.Groups, func(g breakGroup) bool { return g.Title == title })
-		if i < 0 {
-			i = len(out.Groups)
-			out.Groups = append(out.Groups, breakGroup{Title: title})
-		}
-		out.Count++
 		entry := breakRow{Pattern: s.patternOf(v, url)}
 		if v.Document.Domain == p.Domain {
 			entry.HTML = s.violationText(v.Opened(), url)
 		} else {
 			entry.HTML = s.plainViolation(v)
 		}
-		out.Groups[i].Entries = append(out.Groups[i].Entries, entry)
+		out.add(title, title, entry)
 	}
 	return out
 }
@@ -276,33 +226,27 @@ func (s *builder) patternOf(v *corpus.Violation, url string) *row {
 }
 
 // depends is what rests on a rule, directly and through documents that apply it.
-func (s *builder) depends(p *corpus.Principle, url string) []dependency {
-	var applied, reached []row
+func (s *builder) depends(p *corpus.Principle, url string) groups[row] {
+	var out groups[row]
 	seen := map[*corpus.Document]bool{p.Domain.First: true}
-	add := func(list *[]row, d *corpus.Document) {
+	add := func(title string, d *corpus.Document) {
 		if !seen[d] {
 			seen[d] = true
-			*list = append(*list, row{Text: s.titleFrom(d, p.Domain), URL: relative(url, s.documentURL(d), "")})
+			out.add(title, title, row{Text: s.titleFrom(d, p.Domain), URL: s.documentLink(url, d)})
 		}
 	}
 	var through []*corpus.Document
 	for _, ref := range s.links()[p.Domain.First] {
 		if ref.Applies == p && !slices.Contains(through, ref.From) {
-			add(&applied, ref.From)
+			add("Applied by", ref.From)
 			through = append(through, ref.From)
 		}
 	}
 	for _, d := range through {
 		for _, ref := range s.links()[d] {
 			if ref.From.Domain != nil && ref.From.Domain != p.Domain && ref.InHeader && ref.Applies == nil {
-				add(&reached, ref.From)
+				add("Applied indirectly by", ref.From)
 			}
-		}
-	}
-	var out []dependency
-	for _, d := range []dependency{{"Applied by", applied}, {"Applied indirectly by", reached}} {
-		if len(d.Links) > 0 {
-			out = append(out, d)
 		}
 	}
 	return out
@@ -325,15 +269,9 @@ type corePage struct {
 	*frame
 	Question      string
 	Text          template.HTML
-	Count         int
 	Follow        string
 	First, Others int
-	Groups        []followGroup
-}
-
-type followGroup struct {
-	ID, Title string
-	Entries   []row
+	Groups        groups[row]
 }
 
 func (s *builder) core(core *corpus.Core) view {
@@ -342,7 +280,7 @@ func (s *builder) core(core *corpus.Core) view {
 	v.Title = core.ID() + " " + brief(core.Title)
 	v.Description = shorten(s.statementText(core.Document, core.Statement), 160)
 	v.Twin, v.Findings = relative(url, corpus.MarkdownTwin(url), ""), s.findingsOf(core.Document, core.Definition, nil)
-	v.Crumbs = []row{{Text: "Core", URL: relative(url, s.documentURL(core.Document), "")}, {Text: core.ID()}}
+	v.Crumbs = []row{{Text: "Core", URL: s.documentLink(url, core.Document)}, {Text: core.ID()}}
 	v.Side = s.coreSide(url)
 	statement := core.Statement
 	if b := lastBlock(core.Document, statement); b != nil && strings.HasPrefix(b.Prose.Text, "Test: ") {
@@ -383,7 +321,6 @@ func (s *builder) coreSide(url string) *side {
 // rest on it first.
 func (s *builder) follow(v *corePage, core *corpus.Core, url string) {
 	for _, p := range s.corpus.DerivedFrom(core) {
-		v.Count++
 		r := row{Text: brief(p.Title), URL: relative(url, p.Page(), ""), Reason: p.Reason(core.Number), Class: "o"}
 		if p.CoreNumbers()[0] == core.Number {
 			r.Class = "p"
@@ -391,16 +328,11 @@ func (s *builder) follow(v *corePage, core *corpus.Core, url string) {
 		} else {
 			v.Others++
 		}
-		id := "in-" + s.shortKey(p.Domain)
-		if n := len(v.Groups); n == 0 || v.Groups[n-1].ID != id {
-			v.Groups = append(v.Groups, followGroup{ID: id, Title: domainTitle(p.Domain)})
-			v.Contents = append(v.Contents, row{Text: domainTitle(p.Domain), URL: "#" + id})
-		}
-		g := &v.Groups[len(v.Groups)-1]
-		g.Entries = append(g.Entries, r)
+		v.Groups.add("in-"+s.corpus.ShortKey(p.Domain), domainTitle(p.Domain), r)
 	}
 	for _, g := range v.Groups {
+		v.Contents = append(v.Contents, row{Text: g.Title, URL: "#" + g.ID})
 		slices.SortStableFunc(g.Entries, func(a, b row) int { return cmp.Compare(b.Class, a.Class) })
 	}
-	v.Follow = count(v.Count, "rule") + " " + map[bool]string{true: "follows", false: "follow"}[v.Count == 1] + " from it"
+	v.Follow = count(v.Groups.Count(), "rule") + " " + map[bool]string{true: "follows", false: "follow"}[v.Groups.Count() == 1] + " from it"
 }

@@ -10,7 +10,6 @@ import (
 // printedPage has all documents of a domain, for paper.
 type printedPage struct {
 	*frame
-	Lead      string
 	Documents []printed
 }
 
@@ -22,7 +21,8 @@ type printed struct {
 // printDomain is a domain on one page.
 func (s *builder) printDomain(d *corpus.Domain) view {
 	url, title := d.PrintPage(), domainTitle(d)
-	v := &printedPage{frame: s.frame(url, "print", title, ""), Lead: count(len(d.Documents), "document") + " on one page."}
+	v := &printedPage{frame: s.frame(url, "print", title, "")}
+	v.Lead = count(len(d.Documents), "document") + " on one page."
 	v.Title, v.Description = title+" (print version)", title+" on one page for printing."
 	for i, doc := range d.Documents {
 		r := s.newRenderer(doc, url, false)

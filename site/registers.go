@@ -8,33 +8,15 @@ import (
 	"strings"
 
 	"atelier/internal/corpus"
-	"atelier/internal/parse"
 )
-
-// A filter narrows a long list by words and by group.
-type filter struct {
-	Placeholder, Search string
-	Groups              []option
-}
-
-type option struct{ Value, Text string }
-
-func (s *builder) filter(url, placeholder string) filter {
-	return filter{Placeholder: placeholder, Search: relative(url, corpus.SearchPage, "")}
-}
 
 // patternsPage lists the anti-patterns, each with what to do instead. Domains are those
 // with a page of their own.
 type patternsPage struct {
 	*frame
-	Filter  filter
+	Filter  string // the placeholder of the filter field
 	Domains []row
-	Groups  []patternGroup
-}
-
-type patternGroup struct {
-	Key, Title string
-	Entries    []pattern
+	Groups  groups[pattern]
 }
 
 type pattern struct {
@@ -51,43 +33,27 @@ func (s *plan) patternPage(a *corpus.AntiPattern) string {
 }
 
 func (s *builder) antiPatternsPage(url string) view {
-	v := &patternsPage{frame: s.gatheredFrame(url, "anti-patterns", "Anti-patterns", inAntiPatterns), Filter: s.filter(url, "Filter, for example “cache”")}
+	v := &patternsPage{frame: s.gatheredFrame(url, "anti-patterns", "Anti-patterns", inAntiPatterns), Filter: "Filter, for example “cache”"}
 	v.Description = "Designs that look reasonable in a diff, each with what to do instead."
-	group := func(key, title string) *patternGroup {
-		i := slices.IndexFunc(v.Groups, func(g patternGroup) bool { return g.Key == key })
-		if i < 0 {
-			i = len(v.Groups)
-			v.Groups = append(v.Groups, patternGroup{Key: key, Title: title})
-			v.Filter.Groups = append(v.Filter.Groups, option{key, title})
-		}
-		return &v.Groups[i]
-	}
+	v.Groups.add("other", "Other") // listed first
 	for _, a := range s.corpus.AntiPatterns {
-		if s.corpus.AntiPattern(a.ID) != a {
-			continue // a second row of the id is a finding
+		switch {
+		case s.corpus.AntiPattern(a.ID) != a || s.patternPage(a) != url: // a duplicate, or on another page
+		case a.Domain == nil:
+			v.Groups.add("other", "Other", s.pattern(a, url))
+		default:
+			v.Groups.add(s.corpus.ShortKey(a.Domain), domainTitle(a.Domain), s.pattern(a, url))
 		}
-		if s.patternPage(a) != url {
-			continue
-		}
-		g := group("other", "Other")
-		if a.Domain != nil {
-			g = group(s.shortKey(a.Domain), domainTitle(a.Domain))
-		}
-		g.Entries = append(g.Entries, s.pattern(a, url))
 	}
 	if url == s.index.AntiPatterns {
 		counts := s.patternCounts()
 		v.Domains = s.parts(url, func(d *corpus.Domain) int { return counts[d] })
 		ids, refs := s.corpus.Unregistered(corpus.ToAntiPattern)
 		for _, id := range ids[:min(len(ids), mostUnregistered)] {
-			g := group("unregistered", "Without a definition"+firstOf(ids))
-			g.Entries = append(g.Entries, pattern{ID: strings.ToLower(id), Name: id, Named: s.uses(refs[id], url)})
+			v.Groups.add("unregistered", "Without a definition"+firstOf(ids), pattern{ID: strings.ToLower(id), Name: id, Named: s.uses(refs[id], url)})
 		}
 	}
-	v.Groups = slices.DeleteFunc(v.Groups, func(g patternGroup) bool { return len(g.Entries) == 0 })
-	v.Filter.Groups = slices.DeleteFunc(v.Filter.Groups, func(o option) bool {
-		return !slices.ContainsFunc(v.Groups, func(g patternGroup) bool { return g.Key == o.Value })
-	})
+	v.Groups = slices.DeleteFunc(v.Groups, func(g group[pattern]) bool { return len(g.Entries) == 0 })
 	return v
 }
 
@@ -116,16 +82,12 @@ func (s *builder) patternCounts() map[*corpus.Domain]int {
 
 func (s *builder) pattern(a *corpus.AntiPattern, url string) pattern {
 	out := pattern{ID: a.ID, Name: patternName(a), What: template.HTML(template.HTMLEscapeString(a.Summary))}
-	if cell := columnOf(a.Row, "summary"); cell != nil {
+	if cell := a.Row.Cell("summary"); cell != nil {
 		out.What = s.prose(a.Document, cell, url)
 	}
 	for _, ref := range slices.Concat(a.Breaches, a.Compounds) {
 		if p := ref.Principle; p != nil {
-			number := p.ID()
-			if p.Domain != a.Domain {
-				number = domainTitle(p.Domain) + " " + number
-			}
-			out.Breaks = append(out.Breaks, row{Text: brief(p.Title), Number: number, URL: relative(url, p.Page(), "")})
+			out.Breaks = append(out.Breaks, principleRow(url, p, idIn(a.Domain, p)))
 		}
 	}
 	uses := s.corpus.AntiPatternUses(a.ID)
@@ -149,7 +111,7 @@ func (s *builder) instead(a *corpus.AntiPattern, uses []*corpus.Reference, url s
 			return &row{Text: brief(sec.Title), URL: relative(url, s.documentURL(home), s.headingAnchor(home, sec)), Below: s.nameOf(home)}
 		}
 	}
-	return &row{Text: s.nameOf(home), URL: relative(url, s.documentURL(home), ""), Below: s.placeOf(home)}
+	return &row{Text: s.nameOf(home), URL: s.documentLink(url, home), Below: s.placeOf(home)}
 }
 
 // placeOf is the domain of a document, or what else it belongs to.
@@ -167,16 +129,6 @@ func patternName(a *corpus.AntiPattern) string {
 		name = strings.TrimPrefix(name, a.Domain.Short+"-")
 	}
 	return upperFirst(strings.ReplaceAll(name, "-", " "))
-}
-
-// columnOf is the cell of a row below a header, or nil.
-func columnOf(row *parse.Row, name string) *parse.Block {
-	for i, head := range row.Table.Header {
-		if strings.EqualFold(strings.TrimSpace(head.Prose.Text), name) && i < len(row.Cells) && row.Cells[i].Span.Len() > 0 {
-			return row.Cells[i]
-		}
-	}
-	return nil
 }
 
 // uses are the sections that name something, each once.
@@ -202,24 +154,14 @@ func (s *builder) uses(refs []*corpus.Reference, url string) []row {
 // registerPage lists ids with what they stand for.
 type registerPage struct {
 	*frame
-	Lead   string
-	Filter filter
-	Groups []registerGroup
+	Filter string // the placeholder of the filter field
+	Groups groups[registered]
 }
 
 // Most returns how many places an entry lists, so that the page doesn't grow with the corpus.
 func (v *registerPage) Most() int {
 	const links, fewest = 4000, 3
-	entries := 1
-	for _, g := range v.Groups {
-		entries += len(g.Entries)
-	}
-	return max(fewest, links/entries)
-}
-
-type registerGroup struct {
-	ID, Key, Title string
-	Entries        []registered
+	return max(fewest, links/(1+v.Groups.Count()))
 }
 
 // A registered is something with an id. Label is what the page shows of the id.
@@ -232,33 +174,26 @@ type registered struct {
 
 // registerOf lists the entries of the registers of some kinds.
 func (s *builder) registerOf(url, title string, wanted func(corpus.RegisterKind) bool) view {
-	v := &registerPage{frame: s.gatheredFrame(url, "register", title, ""), Filter: s.filter(url, "Filter")}
-	total := 0
+	v := &registerPage{frame: s.gatheredFrame(url, "register", title, ""), Filter: "Filter"}
 	for _, r := range s.corpus.Registers {
 		if !wanted(r.Kind) || len(r.Entries) == 0 {
 			continue
 		}
-		g := registerGroup{Key: strings.ToLower(string(r.Kind)), Title: registerTitle(r.Kind)}
+		g := group[registered]{ID: string(r.Kind), Title: upperFirst(string(r.Kind)) + "s"}
 		for _, e := range r.Entries {
 			if s.corpus.Entry(e.ID) == e {
-				total++
 				g.Entries = append(g.Entries, s.registered(e, url))
 			}
 		}
 		v.Groups = append(v.Groups, g)
 	}
+	total := v.Groups.Count()
 	if url == s.index.IDs {
 		ids, refs := s.corpus.Unregistered(corpus.ToID)
-		g := registerGroup{Key: "unregistered", Title: "Without a register" + firstOf(ids)}
 		for _, id := range ids[:min(len(ids), mostUnregistered)] {
-			g.Entries = append(g.Entries, registered{ID: strings.ToLower(id), Label: id, Name: id, Named: s.uses(refs[id], url)})
+			entry := registered{ID: strings.ToLower(id), Label: id, Name: id, Named: s.uses(refs[id], url)}
+			v.Groups.add("unregistered", "Without a register"+firstOf(ids), entry)
 		}
-		if len(g.Entries) > 0 {
-			v.Groups = append(v.Groups, g)
-		}
-	}
-	for _, g := range v.Groups {
-		v.Filter.Groups = append(v.Filter.Groups, option{g.Key, g.Title})
 	}
 	v.Lead = count(total, "entry")
 	if total != 1 {
@@ -281,7 +216,7 @@ func (s *builder) registered(e *corpus.Entry, url string) registered {
 		fact("requires a " + e.Requires)
 	}
 	for _, met := range s.meeting()[e.ID] {
-		out.Facts = append(out.Facts, template.HTML(`met by <a class="link" href="`+relative(url, s.documentURL(met), "")+`">`+template.HTMLEscapeString(s.nameOf(met))+`</a>`))
+		out.Facts = append(out.Facts, template.HTML(`met by <a class="link" href="`+s.documentLink(url, met)+`">`+template.HTMLEscapeString(s.nameOf(met))+`</a>`))
 	}
 	out.Named = s.uses(s.usesOf(e), url)
 	return out
@@ -305,18 +240,6 @@ func (s *builder) usesOf(e *corpus.Entry) []*corpus.Reference {
 	return slices.DeleteFunc(slices.Clone(s.corpus.IDUses(e.ID)), func(ref *corpus.Reference) bool { return ref.Mention == e.Mention })
 }
 
-func registerTitle(kind corpus.RegisterKind) string {
-	switch kind {
-	case corpus.Decisions:
-		return "Decisions"
-	case corpus.Requirements:
-		return "Requirements"
-	case corpus.Ideas:
-		return "Ideas"
-	}
-	return string(kind)
-}
-
 // entryPage is the page that lists an id with everything that names it.
 func (s *builder) entryPage(e *corpus.Entry) string {
 	if e.Register.Kind == corpus.Decisions {
@@ -336,16 +259,11 @@ func (s *builder) phaseLink(name, url string) template.HTML {
 // phasesPage lists the phases of the roadmap, each with its documents and ids.
 func (s *builder) phasesPage() view {
 	url := s.index.Phases
-	v := &registerPage{frame: s.gatheredFrame(url, "register", "Phases", ""), Filter: s.filter(url, "Filter"), Lead: "All phases in order, each with its documents."}
-	v.Description = v.Lead
+	v := &registerPage{frame: s.gatheredFrame(url, "register", "Phases", ""), Filter: "Filter"}
+	v.Lead = "All phases in order, each with its documents."
 	for _, p := range s.phases() {
 		milestone, _, _ := strings.Cut(p.name, " ")
-		if n := len(v.Groups); n == 0 || v.Groups[n-1].Key != milestone {
-			v.Groups = append(v.Groups, registerGroup{Key: milestone, Title: milestone})
-			v.Filter.Groups = append(v.Filter.Groups, option{milestone, milestone})
-		}
-		g := &v.Groups[len(v.Groups)-1]
-		g.Entries = append(g.Entries, s.phaseEntry(p, url))
+		v.Groups.add(milestone, milestone, s.phaseEntry(p, url))
 	}
 	return v
 }
@@ -353,15 +271,15 @@ func (s *builder) phasesPage() view {
 func (s *builder) phaseEntry(p *phase, url string) registered {
 	out := registered{ID: phaseID(p.name), Label: p.name, Name: cmp.Or(p.title, p.name)}
 	if p.row != nil {
-		if cell := columnOf(p.row, "status"); cell != nil {
+		if cell := p.row.Cell("status"); cell != nil && cell.Span.Len() > 0 {
 			out.Facts = append(out.Facts, s.prose(p.from, cell, url))
 		}
-		if cell := columnOf(p.row, "key deliverables"); cell != nil {
+		if cell := p.row.Cell("key deliverables"); cell != nil {
 			out.What = s.prose(p.from, cell, url)
 		}
 	}
 	for _, d := range p.documents {
-		out.Named = append(out.Named, row{Text: s.titleFrom(d, nil), URL: relative(url, s.documentURL(d), "")})
+		out.Named = append(out.Named, row{Text: s.titleFrom(d, nil), URL: s.documentLink(url, d)})
 	}
 	for _, e := range p.entries {
 		out.Named = append(out.Named, row{Text: e.ID + " " + brief(e.Title), URL: relative(url, s.entryPage(e), strings.ToLower(e.ID))})

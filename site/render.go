@@ -194,10 +194,7 @@ func (r *renderer) note(sec *parse.Section) {
 		seen[link] = true
 		switch {
 		case ref.Principle != nil:
-			number := ref.Principle.ID()
-			if ref.Principle.Domain != r.doc.Domain {
-				number = domainTitle(ref.Principle.Domain) + " " + number
-			}
+			number := idIn(r.doc.Domain, ref.Principle)
 			fmt.Fprintf(&b, `<a href="%s"><b>%s</b>%s</a>`, link, html.EscapeString(number), html.EscapeString(brief(ref.Principle.Title)))
 		case ref.Core != nil:
 			fmt.Fprintf(&b, `<a href="%s"><b>%s</b>%s</a>`, link, ref.Core.ID(), html.EscapeString(brief(ref.Core.Title)))

@@ -13,18 +13,7 @@ import (
 // reviewPage asks what a change touches, and lists what it must not have.
 type reviewPage struct {
 	*frame
-	Groups []reviewGroup
-}
-
-// A reviewGroup is a domain, and a part one of its documents.
-type reviewGroup struct {
-	Title string
-	Parts []reviewPart
-}
-
-type reviewPart struct {
-	ID, Title string
-	Items     []reviewItem
+	Groups groups[group[reviewItem]] // by domain, then by document
 }
 
 type reviewItem struct{ ID, Text, Rule string }
@@ -79,10 +68,11 @@ func (s *plan) newAsked() map[*corpus.Document][]*review.Item {
 func (s *builder) reviewPage() view {
 	url := s.index.Checklists
 	if !s.corpus.Divided() {
-		return s.reviewOf(url, s.byName()...)
+		return s.reviewOf(url, byName(s.corpus.Domains)...)
 	}
-	v := &collectionPage{frame: s.gatheredFrame(url, "collection", "Review a change", inReview), Lead: "Mistakes to look for in a change, grouped by domain."}
-	v.Description, v.Rows = v.Lead, s.parts(url, func(d *corpus.Domain) int {
+	v := &collectionPage{frame: s.gatheredFrame(url, "collection", "Review a change", inReview)}
+	v.Lead = "Mistakes to look for in a change, grouped by domain."
+	v.Rows = s.parts(url, func(d *corpus.Domain) int {
 		n := 0
 		for _, doc := range d.Documents {
 			n += len(s.asked()[doc])
@@ -97,26 +87,19 @@ func (s *builder) reviewOf(url string, domains ...*corpus.Domain) view {
 	v := &reviewPage{frame: s.gatheredFrame(url, "review", "Review a change", inReview)}
 	v.Description = "Mistakes to look for in the areas that a change touches."
 	for _, d := range domains {
-		g := reviewGroup{Title: domainTitle(d)}
-		documents := slices.Clone(d.Documents)
-		slices.SortStableFunc(documents, func(a, b *corpus.Document) int { // what all of a domain has stands last
-			return map[bool]int{true: 1}[a == d.First] - map[bool]int{true: 1}[b == d.First]
-		})
-		for _, doc := range documents {
+		others := slices.DeleteFunc(slices.Clone(d.Documents), isOverview)
+		for _, doc := range append(others, d.First) {
 			title := shortTitle(doc)
 			if doc == d.First {
 				title = "Overview"
 			}
-			part := reviewPart{ID: s.checkID(doc), Title: title}
+			part := group[reviewItem]{ID: s.checkID(doc), Title: title}
 			for _, item := range s.asked()[doc] {
-				part.Items = append(part.Items, reviewItemOf(item))
+				part.Entries = append(part.Entries, reviewItemOf(item))
 			}
-			if len(part.Items) > 0 {
-				g.Parts = append(g.Parts, part)
+			if len(part.Entries) > 0 {
+				v.Groups.add(d.Path, domainTitle(d), part)
 			}
-		}
-		if len(g.Parts) > 0 {
-			v.Groups = append(v.Groups, g)
 		}
 	}
 	return v
@@ -129,10 +112,7 @@ func reviewItemOf(item *review.Item) reviewItem {
 	}
 	if len(item.Principles) > 0 {
 		p := item.Principles[0]
-		out.Rule = p.ID() + " " + brief(p.Title)
-		if p.Domain != item.Domain {
-			out.Rule = domainTitle(p.Domain) + " " + out.Rule
-		}
+		out.Rule = idIn(item.Domain, p) + " " + brief(p.Title)
 	}
 	return out
 }

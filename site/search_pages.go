@@ -63,12 +63,7 @@ type indexPage struct {
 	*frame
 	// Initials lead to the first entry of each letter, which can be on another page.
 	Initials []row
-	Letters  []letter
-}
-
-type letter struct {
-	ID, Name string
-	Entries  []row
+	Letters  groups[row]
 }
 
 // An indexEntry is a line of the index from A to Z.
@@ -84,18 +79,12 @@ func (s *builder) indexPage(number int) view {
 	v.Description = "Every rule, core principle, anti-pattern, id, and document by name."
 	for i, e := range entries {
 		name, on := initial(e.key), i*len(pages)/len(entries)
-		first := i == 0 || initial(entries[i-1].key) != name
-		if first {
+		if i == 0 || initial(entries[i-1].key) != name {
 			v.Initials = append(v.Initials, row{Text: name, URL: relative(url, pages[on], "A-"+name)})
 		}
-		if on != number {
-			continue
+		if on == number {
+			v.Letters.add("A-"+name, name, row{Text: e.name, URL: relative(url, e.page, e.fragment), Below: e.where})
 		}
-		if first || len(v.Letters) == 0 {
-			v.Letters = append(v.Letters, letter{ID: "A-" + name, Name: name})
-		}
-		at := &v.Letters[len(v.Letters)-1]
-		at.Entries = append(at.Entries, row{Text: e.name, URL: relative(url, e.page, e.fragment), Below: e.where})
 	}
 	if number > 0 {
 		v.Previous = row{Text: fmt.Sprint("Page ", number), URL: pages[number-1]}

@@ -32,7 +32,8 @@ var templateFiles embed.FS
 var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("").Funcs(template.FuncMap{
 		"columns": func(n int) int { return n + 1 },
-		"link":    row.link, "links": links, "textLinks": textLinks, "bare": bare, "entries": entries,
+		"link":    func(r row) template.HTML { return links("", []row{r}, "") },
+		"links":   links, "textLinks": textLinks, "bare": bare, "entries": entries,
 	}).ParseFS(templateFiles, "templates/*.html"))
 })
 
@@ -84,16 +85,16 @@ type builder struct {
 
 // plan is what pages share, whatever was found.
 type plan struct {
-	corpus    *corpus.Corpus
-	options   Options
-	fsys      fs.FS
-	addresses *corpus.Addresses
-	index     corpus.IndexPages
+	corpus     *corpus.Corpus
+	options    Options
+	fsys       fs.FS
+	addresses  *corpus.Addresses
+	index      corpus.IndexPages
+	principles []*corpus.Principle // of all domains
 	// What one page or another needs is made when it is asked for first, since
 	// a preview renders one page of a plan.
 	outlines   map[*corpus.Document]func() *outline
 	identified map[*corpus.Document]func() *identified
-	structure  func() *structure
 	meeting    func() map[string][]*corpus.Document
 	items      func() []*review.Item
 	asked      func() map[*corpus.Document][]*review.Item
@@ -142,7 +143,6 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 		addresses:  c.Addresses(),
 		outlines:   make(map[*corpus.Document]func() *outline, len(c.Documents)),
 		identified: make(map[*corpus.Document]func() *identified, len(c.Documents)),
-		structure:  sync.OnceValue(func() *structure { return newStructure(c) }),
 		meeting:    sync.OnceValue(func() map[string][]*corpus.Document { return meeting(c) }),
 		items:      sync.OnceValue(func() []*review.Item { return review.Items(c) }),
 	}}
@@ -152,6 +152,9 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	for _, d := range c.Documents {
 		s.outlines[d] = corpus.Remember(func() *outline { return s.newOutline(d) })
 		s.identified[d] = sync.OnceValue(func() *identified { return s.newIdentified(d) })
+	}
+	for _, d := range c.Domains {
+		s.principles = append(s.principles, d.Principles...)
 	}
 	if s.options.Title == "" {
 		s.options.Title = s.ownTitle()
@@ -324,12 +327,10 @@ func (s *builder) pages() []page {
 		out = append(out, page{url: s.documentURL(d), source: d.Path, domain: d.Domain, render: func(s *builder) view { return s.document(d) }})
 	}
 	for _, d := range s.corpus.Domains {
-		seen := map[int]bool{}
 		for i, p := range d.Principles {
-			if seen[p.Number] {
+			if d.Principle(p.Number) != p {
 				continue // a second definition of the number is a finding
 			}
-			seen[p.Number] = true
 			out = append(out, page{url: p.Page(), source: d.First.Path + " " + p.ID(), domain: d, render: func(s *builder) view { return s.principle(p, i) }})
 		}
 	}

@@ -2,7 +2,6 @@ package site
 
 import (
 	"fmt"
-	"html"
 	"html/template"
 	"strings"
 
@@ -28,14 +27,18 @@ func (s *plan) strip(p *corpus.Principle) strip {
 		if !s.hasStrips() || n > mostCells {
 			return strip{}
 		}
-		role := "o"
-		if i == 0 {
-			role = "p"
-		}
-		cells = append(cells, fmt.Sprintf("%s%d", role, n))
+		cells = append(cells, fmt.Sprintf("%s%d", cellClass(i), n))
 		names = append(names, s.coreName(n))
 	}
 	return strip{strings.Join(cells, " "), strings.Join(names, ", ")}
+}
+
+// cellClass returns "p" for the primary core principle of a rule, and "o" for the others.
+func cellClass(i int) string {
+	if i == 0 {
+		return "p"
+	}
+	return "o"
 }
 
 // coreName is the id of a core principle with its title.
@@ -91,13 +94,6 @@ func (s *plan) newCard(p *corpus.Principle) template.HTMLAttr {
 		why = shorten(s.statementText(p.Domain.First, p.Statement), 160)
 	}
 	cells := s.strip(p)
-	var b strings.Builder
-	for _, a := range []struct{ name, value string }{
-		{"id", domainTitle(p.Domain) + " " + p.ID()}, {"name", brief(p.Title)}, {"why", why}, {"cells", cells.Class}, {"cores", cells.Label},
-	} {
-		if a.value != "" {
-			fmt.Fprintf(&b, ` data-%s="%s"`, a.name, html.EscapeString(a.value))
-		}
-	}
-	return template.HTMLAttr(b.String()) // escaped above
+	rule := attr("data-id", idIn(nil, p)) + attr("data-name", brief(p.Title)) + attr("data-why", why)
+	return template.HTMLAttr(rule + attr("data-cells", cells.Class) + attr("data-cores", cells.Label)) // escaped by attr
 }

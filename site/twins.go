@@ -29,11 +29,9 @@ func (s *builder) twins() []page {
 	for _, d := range s.corpus.Documents {
 		add(d.Domain, corpus.MarkdownTwin(s.documentURL(d)), d.Path+" as Markdown", func(s *builder) string { return s.sourceText(d) })
 	}
-	for _, d := range s.corpus.Domains {
-		for _, p := range d.Principles {
-			if d.Principle(p.Number) == p {
-				add(d, corpus.MarkdownTwin(p.Page()), d.First.Path+" "+p.ID()+" as Markdown", func(s *builder) string { return s.principleText(p) })
-			}
+	for _, p := range s.principles {
+		if d := p.Domain; d.Principle(p.Number) == p {
+			add(d, corpus.MarkdownTwin(p.Page()), d.First.Path+" "+p.ID()+" as Markdown", func(s *builder) string { return s.principleText(p) })
 		}
 	}
 	for _, core := range s.corpus.Cores {
@@ -112,10 +110,7 @@ func (s *builder) coreText(core *corpus.Core) string {
 // title, a summary, and lists of links with what they hold.
 func (s *builder) llms(w io.Writer) error {
 	var b strings.Builder
-	principles := 0
-	for _, d := range s.corpus.Domains {
-		principles += len(d.Principles)
-	}
+	principles := len(s.principles)
 	fmt.Fprintf(&b, "# %s\n\n", s.options.Title)
 	const data = "[atelier.json](atelier.json) contains the corpus as data, and [llms-full.txt](llms-full.txt) contains all documents.\n"
 	if s.plain() {
@@ -204,10 +199,8 @@ func (s *builder) model(ctx context.Context, w io.Writer) error {
 	for _, d := range s.corpus.Documents {
 		urls.Documents[d.Path] = escapePath(s.documentURL(d))
 	}
-	for _, d := range s.corpus.Domains {
-		for _, p := range d.Principles {
-			urls.Principles[s.corpus.DomainKey(d)+" "+p.ID()] = escapePath(p.Page())
-		}
+	for _, p := range s.principles {
+		urls.Principles[s.corpus.DomainKey(p.Domain)+" "+p.ID()] = escapePath(p.Page())
 	}
 	for _, core := range s.corpus.Cores {
 		urls.Cores[core.ID()] = escapePath(core.Page())
