@@ -255,15 +255,12 @@ func (s *builder) introduction(d *corpus.Document, sec *parse.Section, before in
 	}
 	var last *parse.Block
 	for _, b := range d.Blocks {
-		if b.Span.Start >= before {
+		if last != nil && b.Span.Start >= before {
 			break
 		}
-		if b.Kind == parse.ParagraphBlock && b.Section == sec && b.Table == nil {
+		if b.Kind == parse.ParagraphBlock && b.Section == sec {
 			last = b
 		}
-	}
-	if last == nil {
-		last = s.outline(d).first[sec]
 	}
 	if last == nil {
 		return ""

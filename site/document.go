@@ -128,7 +128,7 @@ func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 func (s *builder) sizeOf(d *corpus.Document) string {
 	sections := 0
 	for _, sec := range d.Sections {
-		if s.outline(d).depths[sec] == 2 {
+		if s.outline(d).levels[sec.Span.Start] == 2 {
 			sections++
 		}
 	}
@@ -196,7 +196,7 @@ func (s *builder) findingsWithin(d *corpus.Document, part source.Span, in string
 	var out []finding
 	for _, f := range s.findings[d.Path] {
 		if f.Severity >= diag.Warning && f.Span.Start >= part.Start && f.Span.Start <= part.End {
-			out = append(out, finding{f.Severity.String(), f.Rule, f.Message, f.Position().Line, in})
+			out = append(out, finding{f.Rule, f.Message, f.Position().Line, in})
 		}
 	}
 	return out
@@ -248,9 +248,9 @@ func domainTitle(d *corpus.Domain) string {
 // contents are the headings below the title of a document: those of the second level.
 func (s *builder) contents(d *corpus.Document) []row {
 	var out []row
-	depths := s.outline(d).depths
+	levels := s.outline(d).levels
 	for _, sec := range d.Sections {
-		if depths[sec] == 2 && !sec.Block.Generated {
+		if levels[sec.Span.Start] == 2 && !sec.Block.Generated {
 			out = append(out, row{Text: brief(sec.Title), URL: "#" + url.PathEscape(s.headingAnchor(d, sec))})
 		}
 	}
@@ -258,14 +258,6 @@ func (s *builder) contents(d *corpus.Document) []row {
 		return nil
 	}
 	return out
-}
-
-// headingAnchor is the id of a heading, its short one if it has one.
-func (s *builder) headingAnchor(d *corpus.Document, sec *parse.Section) string {
-	if short := s.shortAnchor(d, sec); short != "" {
-		return short
-	}
-	return sec.Anchor
 }
 
 // linkedFrom are the documents that link to a document.
@@ -287,7 +279,7 @@ func (s *builder) part(d *corpus.Document, span source.Span, page string) templa
 	r := s.newRenderer(d, page, false)
 	for _, sec := range d.Sections {
 		if sec.Span.Start <= span.Start {
-			r.shift = 1 - r.outline.depths[sec]
+			r.shift = 1 - r.outline.levels[sec.Span.Start]
 		}
 	}
 	r.contain(func() {

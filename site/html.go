@@ -78,7 +78,7 @@ func (r *renderer) newElement(t *parse.RawHTML) (e element, attributes string) {
 	switch t.Tag {
 	case "a":
 		r.inLink++
-		if e.href, attributes = r.htmlDestination(t); e.href == "" {
+		if e.href, attributes = r.linkTarget(t.Link); e.href == "" {
 			e.name = "span"
 		} else {
 			attributes += attr("href", e.href) + attr("title", t.Attributes["title"])
@@ -101,16 +101,8 @@ func (r *renderer) newElement(t *parse.RawHTML) (e element, attributes string) {
 	return e, attributes
 }
 
-// htmlDestination is the address of a link or an image in raw HTML, as of one in Markdown.
-func (r *renderer) htmlDestination(t *parse.RawHTML) (href, class string) {
-	if t.Link == nil {
-		return "", ""
-	}
-	return r.linkTarget(t.Link)
-}
-
 func (r *renderer) htmlImage(t *parse.RawHTML) {
-	href, class := r.htmlDestination(t)
+	href, class := r.linkTarget(t.Link)
 	r.picture(href, class, strings.TrimSpace(t.Attributes["alt"]), attr("title", t.Attributes["title"])+numeric(t, "width")+numeric(t, "height"))
 }
 

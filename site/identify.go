@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -9,13 +10,11 @@ import (
 	"atelier/internal/source"
 )
 
-// definition is what a heading defines on the site.
-type definition struct{ short, page string }
-
-// identify finds, when they are asked for first, the ids of a document's rows and
-// the headings of it that define something.
-func (s *builder) identify(d *corpus.Document) *identified {
-	return s.identified[d]()
+// A definition has the short anchor of a heading. If the heading defines a principle or
+// a core principle, it also has that page and the offset of the title.
+type definition struct {
+	short, page string
+	title       int
 }
 
 // identified are the ids of a document beside those of its headings.
@@ -67,7 +66,7 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 				row(p.Row.Span, "trace-"+p.Anchor())
 			}
 			if d.Domain.Principle(p.Number) == p {
-				section(p.Section, definition{p.Anchor(), p.Page()})
+				section(p.Section, definition{p.Anchor(), p.Page(), p.TitleSpan.Start})
 			}
 		}
 	}
@@ -77,56 +76,27 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 		}
 	}
 	for i, v := range d.Violations {
-		row(v.Span, violationID(i))
+		row(v.Span, fmt.Sprintf("a-violation-%d", i+1))
 	}
 	if d == s.corpus.Core {
 		for _, core := range s.corpus.Cores {
 			if s.corpus.CoreByNumber(core.Number) == core {
-				section(core.Section, definition{core.Anchor(), core.Page()})
+				section(core.Section, definition{core.Anchor(), core.Page(), core.TitleSpan.Start})
 			}
 		}
 	}
 	return out
 }
 
-// violationID is the id of the row of a document's violation, counted from 0.
-func violationID(i int) string { return fmt.Sprintf("a-violation-%d", i+1) }
-
 // rowID is the id of the row of a document that starts at an offset, or "".
 func (s *builder) rowID(d *corpus.Document, start int) string {
 	if d == nil {
 		return ""
 	}
-	return s.identify(d).rows[start]
+	return s.identified[d]().rows[start]
 }
 
-// shortAnchor is the id, beside GitHub's, of a heading that defines something.
-func (s *builder) shortAnchor(d *corpus.Document, sec *parse.Section) string {
-	return s.identify(d).sections[sec.Span].short
-}
-
-// definitionPage is the page of what a heading defines, or "".
-func (s *builder) definitionPage(d *corpus.Document, sec *parse.Section) string {
-	return s.identify(d).sections[sec.Span].page
-}
-
-// definedTitle is where the title of what a heading defines begins, 0 if it defines
-// nothing.
-func (s *builder) definedTitle(d *corpus.Document, sec *parse.Section) int {
-	if s.definitionPage(d, sec) == "" {
-		return 0
-	}
-	if d.Domain != nil {
-		for _, p := range d.Domain.Principles {
-			if p.Section == sec {
-				return p.TitleSpan.Start
-			}
-		}
-	}
-	for _, core := range s.corpus.Cores {
-		if core.Section == sec {
-			return core.TitleSpan.Start
-		}
-	}
-	return 0
+// headingAnchor returns the id of a heading: its short anchor if it has one, or else GitHub's.
+func (s *builder) headingAnchor(d *corpus.Document, sec *parse.Section) string {
+	return cmp.Or(s.identified[d]().sections[sec.Span].short, sec.Anchor)
 }

@@ -25,9 +25,19 @@ func (r *renderer) inlines(parent ast.Node) {
 	})
 }
 
+// wrap writes the inline content of a node between two tags.
+func (r *renderer) wrap(start string, n ast.Node, end string) {
+	r.out.WriteString(start)
+	r.inlines(n)
+	r.out.WriteString(end)
+}
+
 func (r *renderer) inline(n ast.Node) {
 	if r.clipped(n) {
 		return
+	}
+	if n.Kind() != ast.KindText {
+		r.closeMark()
 	}
 	switch n := n.(type) {
 	case *ast.Text:
@@ -35,33 +45,22 @@ func (r *renderer) inline(n ast.Node) {
 	case *ast.String:
 		r.out.WriteString(html.EscapeString(string(n.Value)))
 	case *ast.CodeSpan:
-		r.closeMark()
 		r.codeSpan(n)
 	case *ast.Emphasis:
-		r.closeMark()
 		tag := "em"
 		if n.Level == 2 {
 			tag = "strong"
 		}
-		r.out.WriteString("<" + tag + ">")
-		r.inlines(n)
-		r.out.WriteString("</" + tag + ">")
+		r.wrap("<"+tag+">", n, "</"+tag+">")
 	case *extast.Strikethrough:
-		r.closeMark()
-		r.out.WriteString("<del>")
-		r.inlines(n)
-		r.out.WriteString("</del>")
+		r.wrap("<del>", n, "</del>")
 	case *ast.Link:
-		r.closeMark()
 		r.link(n)
 	case *ast.Image:
-		r.closeMark()
 		r.image(n)
 	case *ast.AutoLink:
-		r.closeMark()
 		r.autoLink(n)
 	case *ast.RawHTML:
-		r.closeMark()
 		r.rawHTML(n)
 	case *extast.TaskCheckBox:
 		checked := ""
@@ -89,15 +88,12 @@ func (r *renderer) inline(n ast.Node) {
 // next text node where only a line break parts the two.
 func (r *renderer) textNode(n *ast.Text) {
 	start, stop := n.Segment.Start, n.Segment.Stop
-	r.addresses = r.bareAddresses(n)
 	if r.clip.Len() > 0 {
 		start, stop = max(start, r.clip.Start), min(stop, r.clip.End)
 	}
-	r.textRange(start, stop)
-	if r.open != nil {
-		if _, ok := n.NextSibling().(*ast.Text); !ok {
-			r.closeMark()
-		}
+	r.textRange(start, stop, r.bareAddresses(n))
+	if _, ok := n.NextSibling().(*ast.Text); !ok {
+		r.closeMark()
 	}
 	switch {
 	case n.HardLineBreak():
@@ -108,7 +104,7 @@ func (r *renderer) textNode(n *ast.Text) {
 }
 
 // textRange writes a part of a text node.
-func (r *renderer) textRange(start, stop int) {
+func (r *renderer) textRange(start, stop int, addresses []*mark) {
 	at := start
 	if r.open != nil {
 		end := min(r.open.End, stop)
@@ -119,7 +115,7 @@ func (r *renderer) textRange(start, stop int) {
 		}
 	}
 	if r.inLink == 0 && r.open == nil {
-		for _, m := range withAddresses(r.marksIn(at, stop), r.addresses, at, stop) {
+		for _, m := range withAddresses(r.marksIn(at, stop), addresses, at, stop) {
 			if m.Start < at {
 				continue
 			}
@@ -233,26 +229,18 @@ func (r *renderer) codeSpan(n *ast.CodeSpan) {
 		}
 		b.WriteString(value)
 	}
-	var m *mark
-	if r.inLink == 0 {
-		for _, candidate := range r.marksIn(start, stop) {
-			if candidate.Start >= start {
-				m = candidate
-				break
-			}
+	for _, m := range r.marksIn(start, stop) {
+		if r.inLink == 0 && m.Start >= start {
+			r.openMark(m)
+			break
 		}
 	}
-	if m != nil {
-		r.writeOpen(m)
-	}
-	if m != nil && m.label != "" {
-		r.out.WriteString(html.EscapeString(m.label))
+	if r.open != nil && r.open.label != "" {
+		r.out.WriteString(html.EscapeString(r.open.label))
 	} else {
 		r.out.WriteString("<code>" + breakable(html.EscapeString(b.String())) + "</code>")
 	}
-	if m != nil {
-		r.writeClose(m)
-	}
+	r.closeMark()
 }
 
 // breakable lets a long path wrap at its slashes.
@@ -265,37 +253,26 @@ func breakable(code string) string {
 }
 
 func (r *renderer) link(n *ast.Link) {
-	href, class := r.destination(n)
+	href, class := r.linkTarget(r.outline.links[parse.Place(n)])
 	r.inLink++
 	switch {
 	case href != "":
-		r.out.WriteString(`<a` + class + ` href="` + html.EscapeString(href) + `"`)
-		if len(n.Title) > 0 {
-			r.out.WriteString(` title="` + html.EscapeString(html.UnescapeString(string(n.Title))) + `"`)
-		}
-		r.out.WriteByte('>')
+		r.out.WriteString("<a" + class + attr("href", href) + attr("title", html.UnescapeString(string(n.Title))) + ">")
 		start := r.out.Len()
 		r.inlines(n)
 		r.nameLink(href, start)
 		r.out.WriteString("</a>")
 	default:
-		r.out.WriteString(`<span` + class + `>`)
-		r.inlines(n)
-		r.out.WriteString("</span>")
+		r.wrap(`<span`+class+`>`, n, "</span>")
 	}
 	r.inLink--
 }
 
-// destination is the address of a Markdown link on the site, "" where it leads
-// nowhere or is not safe to follow.
-func (r *renderer) destination(n ast.Node) (href, class string) {
-	if l := r.outline.links[parse.Place(n)]; l != nil {
-		return r.linkTarget(l)
-	}
-	return "", ""
-}
-
+// linkTarget returns the address of a link on the site, or "" if the link is broken or unsafe.
 func (r *renderer) linkTarget(l *parse.Link) (href, class string) {
+	if l == nil {
+		return "", ""
+	}
 	ref := r.doc.LinkReference(l)
 	if ref == nil {
 		return "", ""
@@ -319,7 +296,7 @@ func (r *renderer) linkTarget(l *parse.Link) (href, class string) {
 }
 
 func (r *renderer) image(n *ast.Image) {
-	href, class := r.destination(n)
+	href, class := r.linkTarget(r.outline.links[parse.Place(n)])
 	r.picture(href, class, parse.ImageText(n, r.text()), attr("title", html.UnescapeString(string(n.Title))))
 }
 

@@ -155,10 +155,6 @@ func (r *renderer) marksIn(start, stop int) []*mark {
 
 func (r *renderer) openMark(m *mark) {
 	r.open = m
-	r.writeOpen(m)
-}
-
-func (r *renderer) writeOpen(m *mark) {
 	if m.href != "" {
 		r.out.WriteString("<a")
 	} else {
@@ -178,16 +174,12 @@ func (r *renderer) writeOpen(m *mark) {
 }
 
 func (r *renderer) closeMark() {
-	if r.open != nil {
-		r.writeClose(r.open)
-		r.open = nil
-	}
-}
-
-func (r *renderer) writeClose(m *mark) {
-	if m.href != "" {
+	switch {
+	case r.open == nil:
+	case r.open.href != "":
 		r.out.WriteString("</a>")
-	} else {
+	default:
 		r.out.WriteString("</span>")
 	}
+	r.open = nil
 }

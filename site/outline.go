@@ -26,13 +26,9 @@ type outline struct {
 	// levels are the levels of headings, by start, by the place they have among the others,
 	// 1 for the topmost: what the source skips is not skipped on a page.
 	levels map[int]int
-	// depths are the same, of sections.
-	depths map[*parse.Section]int
 	// ids are those that raw HTML sets, by the place of its tags.
-	ids map[int][]string
-	// first is the first paragraph of each section.
-	first map[*parse.Section]*parse.Block
-	tree  ast.Node
+	ids  map[int][]string
+	tree ast.Node
 	// marks are the references that are no Markdown links.
 	marks       []*markTarget
 	highlighted sync.Map // HTML by language and code
@@ -65,8 +61,7 @@ func (s *builder) newOutline(d *corpus.Document) *outline {
 	o := &outline{
 		sections: map[int]*parse.Section{}, links: map[int]*parse.Link{}, blocks: make(map[int]ast.Node, len(d.Blocks)),
 		tables: map[int]ast.Node{}, code: map[int]ast.Node{},
-		levels: map[int]int{}, depths: map[*parse.Section]int{},
-		first: map[*parse.Section]*parse.Block{},
+		levels: map[int]int{},
 	}
 	o.tree, o.marks = d.Tree(), s.marksOf(d)
 	for _, sec := range d.Sections {
@@ -74,11 +69,6 @@ func (s *builder) newOutline(d *corpus.Document) *outline {
 	}
 	for _, l := range d.Links {
 		o.links[l.At] = l
-	}
-	for _, b := range d.Blocks {
-		if b.Kind == parse.ParagraphBlock && b.Section != nil && o.first[b.Section] == nil {
-			o.first[b.Section] = b
-		}
 	}
 	o.ids = htmlIDs(d, o.sections)
 	var above, quoted []int // levels in the source of the headings around, and within a quotation
@@ -98,11 +88,7 @@ func (s *builder) newOutline(d *corpus.Document) *outline {
 			} else {
 				above, quoted = under(above, h.Level), nil
 			}
-			start, level := h.Lines().At(0).Start, len(above)+len(quoted)
-			o.levels[start] = level
-			if sec := o.sections[start]; sec != nil {
-				o.depths[sec] = level
-			}
+			o.levels[h.Lines().At(0).Start] = len(above) + len(quoted)
 		}
 		o.place(d, n)
 		return ast.WalkContinue, nil

@@ -30,8 +30,6 @@ type renderer struct {
 	open *mark
 	// untitled says that the page shows the title and the derivation header itself.
 	untitled bool
-	// addresses are the bare addresses in the text at hand.
-	addresses []*mark
 	// inLink is the depth of links around the node: a citation inside a link
 	// makes no nested link.
 	inLink int
@@ -47,11 +45,11 @@ type renderer struct {
 	inLine, unfolded bool
 
 	outline *outline
-	rows    map[int]string // id of a table row, by start of its line
+	*identified
 }
 
 func (s *builder) newRenderer(d *corpus.Document, page string, ids bool) *renderer {
-	return &renderer{s: s, doc: d, page: page, ids: ids, rows: s.identify(d).rows, outline: s.outline(d)}
+	return &renderer{s: s, doc: d, page: page, ids: ids, identified: s.identified[d](), outline: s.outline(d)}
 }
 
 // whole renders all of the document, with a heading where it has none.
@@ -82,13 +80,11 @@ func (r *renderer) block(n ast.Node) ast.Node {
 	case *ast.Heading:
 		r.heading(n)
 	case *ast.Paragraph:
-		start, end := "<p>", "</p>\n"
 		if r.hasBlocks(n) {
-			start, end = `<div class="paragraph">`, "</div>\n"
+			r.wrap(`<div class="paragraph">`, n, "</div>\n")
+		} else {
+			r.wrap("<p>", n, "</p>\n")
 		}
-		r.out.WriteString(start)
-		r.inlines(n)
-		r.out.WriteString(end)
 	case *ast.TextBlock:
 		r.inlines(n)
 		if n.NextSibling() != nil {
@@ -101,7 +97,7 @@ func (r *renderer) block(n ast.Node) ast.Node {
 	case *ast.FencedCodeBlock:
 		r.fence(n)
 	case *ast.CodeBlock:
-		r.code("", lines(n, r.text()))
+		r.code("", r.lines(n))
 	case *ast.ThematicBreak:
 		r.out.WriteString("<hr>\n")
 	case *extast.Table:
@@ -119,17 +115,14 @@ func (r *renderer) block(n ast.Node) ast.Node {
 
 func (r *renderer) text() string { return r.doc.File.Text }
 
-func lines(n ast.Node, text string) string {
+// lines returns the content of a code block.
+func (r *renderer) lines(n ast.Node) string {
 	var b strings.Builder
-	for i := range n.Lines().Len() {
-		line := n.Lines().At(i)
+	for _, line := range n.Lines().Sliced(0, n.Lines().Len()) {
 		b.WriteString(strings.Repeat(" ", line.Padding))
-		b.WriteString(text[line.Start:line.Stop])
-		if line.ForceNewline && !strings.HasSuffix(text[:line.Stop], "\n") {
-			b.WriteByte('\n')
-		}
+		b.WriteString(r.text()[line.Start:line.Stop])
 	}
-	return b.String()
+	return strings.TrimSuffix(b.String(), "\n")
 }
 
 func (r *renderer) heading(n *ast.Heading) {
@@ -166,7 +159,7 @@ func (r *renderer) headingText(n *ast.Heading, sec *parse.Section) {
 		if sec.Annotation.Len() > 0 {
 			r.clip.End = sec.Annotation.Start
 		}
-		if start := r.s.definedTitle(r.doc, sec); start > 0 {
+		if start := r.sections[sec.Span].title; start > 0 {
 			r.clip.Start = start
 		}
 		defer func() { r.clip = source.Span{} }()
@@ -178,8 +171,8 @@ func (r *renderer) headingText(n *ast.Heading, sec *parse.Section) {
 // or leads to the page of the rule that it defines.
 func (r *renderer) note(sec *parse.Section) {
 	var b strings.Builder
-	if target := r.s.definitionPage(r.doc, sec); target != "" {
-		fmt.Fprintf(&b, `<a href="%s"><b>%s</b>How to follow it, what breaks it</a>`, relative(r.page, target, ""), strings.ToUpper(r.s.shortAnchor(r.doc, sec)))
+	if def := r.sections[sec.Span]; def.page != "" {
+		fmt.Fprintf(&b, `<a href="%s"><b>%s</b>How to follow it, what breaks it</a>`, relative(r.page, def.page, ""), strings.ToUpper(def.short))
 	}
 	seen := map[string]bool{}
 	for _, ref := range r.doc.References {
@@ -210,10 +203,7 @@ func (r *renderer) note(sec *parse.Section) {
 }
 
 func (r *renderer) quote(n ast.Node) {
-	if r.untitled && r.isHeader(n) {
-		return
-	}
-	if r.alert(n) {
+	if r.untitled && r.isHeader(n) || r.alert(n) {
 		return
 	}
 	r.out.WriteString("<blockquote>\n")
@@ -239,9 +229,7 @@ func (r *renderer) alert(n ast.Node) bool {
 	fmt.Fprintf(&r.out, "<div class=\"alert%s\"><b>%s</b>\n", class, upperFirst(strings.ToLower(strings.TrimSuffix(kind, "]"))))
 	if last := p.Lines().Len() - 1; last > 0 {
 		r.clip = source.Span{Start: first.Stop, End: p.Lines().At(last).Stop}
-		r.out.WriteString("<p>")
-		r.inlines(p)
-		r.out.WriteString("</p>\n")
+		r.wrap("<p>", p, "</p>\n")
 		r.clip = source.Span{}
 	}
 	for next := p.NextSibling(); next != nil; next = next.NextSibling() {
@@ -293,7 +281,7 @@ func (r *renderer) fence(n *ast.FencedCodeBlock) {
 	if n.Info != nil {
 		language, _, _ = strings.Cut(strings.TrimSpace(r.text()[n.Info.Segment.Start:n.Info.Segment.Stop]), " ")
 	}
-	r.code(language, lines(n, r.text()))
+	r.code(language, r.lines(n))
 }
 
 func (r *renderer) code(language, text string) {
@@ -301,12 +289,12 @@ func (r *renderer) code(language, text string) {
 	if language == corpus.DiagramLanguage {
 		// The script draws it; without one, the source is readable.
 		fmt.Fprintf(&r.out, `<figure class="code diagram" data-script="%s"><pre tabindex="0" role="group" aria-label="Diagram">%s</pre></figure>`+"\n",
-			relative(r.page, diagramScript, ""), html.EscapeString(strings.TrimSuffix(text, "\n")))
+			relative(r.page, diagramScript, ""), html.EscapeString(text))
 		return
 	}
 	fmt.Fprintf(&r.out, `<figure class="code"><figcaption>%s<button type="button" class="tool js-only" data-copy="code"><span>Copy</span></button></figcaption><pre tabindex="0" role="group" aria-label="%s"><code>`,
 		html.EscapeString(name), html.EscapeString(strings.TrimSpace(name+" example")))
-	r.out.WriteString(r.outline.highlight(language, strings.TrimSuffix(text, "\n")))
+	r.out.WriteString(r.outline.highlight(language, text))
 	r.out.WriteString("</code></pre></figure>\n")
 }
 
@@ -334,31 +322,22 @@ func (r *renderer) table(n *extast.Table) {
 	if r.violations(header) {
 		return
 	}
-	class, label := "table", "Table"
-	if header != nil {
-		if header.ChildCount() >= wideTable {
-			class = "table wide"
-		}
-		if first := header.FirstChild(); first != nil {
-			label = strings.TrimSpace("Table: " + parse.ImageText(first, r.text()))
-		}
+	class := "table"
+	if header.ChildCount() >= wideTable {
+		class = "table wide"
 	}
-	fmt.Fprintf(&r.out, `<div class="%s" tabindex="0" role="group" aria-label="%s"><table>`+"\n", class, html.EscapeString(label))
-	body := false
-	for row := header; row != nil; row = row.NextSibling() {
-		_, isHeader := row.(*extast.TableHeader)
-		if isHeader {
-			r.out.WriteString("<thead>\n")
-		} else if !body {
-			body = true
-			r.out.WriteString("<tbody>\n")
-		}
-		r.row(row, isHeader)
-		if isHeader {
-			r.out.WriteString("</thead>\n")
-		}
+	label := "Table"
+	if first := header.FirstChild(); first != nil {
+		label = strings.TrimSpace("Table: " + parse.ImageText(first, r.text()))
 	}
-	if body {
+	fmt.Fprintf(&r.out, `<div class="%s" tabindex="0" role="group" aria-label="%s"><table>`+"\n<thead>\n", class, html.EscapeString(label))
+	r.row(header, true)
+	r.out.WriteString("</thead>\n")
+	if header.NextSibling() != nil {
+		r.out.WriteString("<tbody>\n")
+		for row := header.NextSibling(); row != nil; row = row.NextSibling() {
+			r.row(row, false)
+		}
 		r.out.WriteString("</tbody>\n")
 	}
 	r.out.WriteString("</table></div>\n")
@@ -367,7 +346,7 @@ func (r *renderer) table(n *extast.Table) {
 // violations renders a table of two columns that lists violations as a list, each with
 // the rules that it breaks. It reports whether the table is one.
 func (r *renderer) violations(header ast.Node) bool {
-	if header == nil || header.ChildCount() != 2 || header.FirstChild().Lines().Len() == 0 {
+	if header.ChildCount() != 2 || header.FirstChild().Lines().Len() == 0 {
 		return false
 	}
 	start := r.doc.File.LineSpan(r.doc.File.Line(header.FirstChild().Lines().At(0).Start)).Start
@@ -412,9 +391,7 @@ func (r *renderer) row(row ast.Node, isHeader bool) {
 	r.out.WriteString("<tr")
 	if r.ids && !isHeader {
 		start := r.doc.File.LineSpan(r.doc.File.Line(max(row.Pos(), 0))).Start
-		if id := r.rows[start]; id != "" {
-			fmt.Fprintf(&r.out, ` id="%s"`, html.EscapeString(id))
-		}
+		writeAttr(&r.out, "id", r.rows[start])
 	}
 	r.out.WriteByte('>')
 	for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
@@ -430,9 +407,7 @@ func (r *renderer) row(row ast.Node, isHeader bool) {
 				attributes += ` class="center"`
 			}
 		}
-		r.out.WriteString("<" + tag + attributes + ">")
-		r.inlines(cell)
-		r.out.WriteString("</" + tag + ">")
+		r.wrap("<"+tag+attributes+">", cell, "</"+tag+">")
 	}
 	r.out.WriteString("</tr>\n")
 }
@@ -440,15 +415,8 @@ func (r *renderer) row(row ast.Node, isHeader bool) {
 // htmlBlock writes a block of HTML. One that atelier generates is rendered from the
 // model, with its links.
 func (r *renderer) htmlBlock(n *ast.HTMLBlock) ast.Node {
-	at := n.Lines()
-	start := -1
-	if at != nil && at.Len() > 0 {
-		start = at.At(0).Start
-	} else if n.HasClosure() {
-		start = n.ClosureLine.Start
-	}
 	for _, g := range r.doc.Generated {
-		if g.Begin.Span.Start != start || !matrix.Known(g.Name) {
+		if g.Begin.Span.Start != nodeStart(n) || !matrix.Known(g.Name) {
 			continue
 		}
 		r.out.WriteString(r.s.generated(g.Name, r.page))

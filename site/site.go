@@ -117,8 +117,8 @@ type page struct {
 
 // finding is a finding as a page shows it.
 type finding struct {
-	Severity, Rule, Message string
-	Line                    int
+	Rule, Message string
+	Line          int
 	// In is the path of the document where the page is another's, else "".
 	In string
 }
