@@ -45,7 +45,7 @@ func (s *builder) document(d *corpus.Document) view {
 	if d.Domain != nil {
 		s.inDomain(v, d, url)
 	} else {
-		v.Side = s.folderSide(url)
+		v.Side = s.folderSide(d, url)
 		v.Crumbs = []row{{Text: s.options.Title, URL: relative(url, corpus.HomePage, "")}, {Text: v.Name}}
 		if folder := path.Dir(d.Path); folder != "." {
 			v.Title += " · " + folderTitle(folder)

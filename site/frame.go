@@ -251,13 +251,12 @@ func siteLinks(root, current string, all []siteLink) (out []row) {
 // size of the site would grow with the square of that of the corpus.
 const mostListed = 100
 
-// nearby is the part of a long list around the entry of the page.
-func nearby(list []row) []row {
+// nearby returns the part of a long list around the current entry.
+func nearby[T any](list []T, current func(T) bool) []T {
 	if len(list) <= mostListed {
 		return list
 	}
-	at := max(0, slices.IndexFunc(list, func(r row) bool { return r.Current }))
-	start := min(max(0, at-mostListed/2), len(list)-mostListed)
+	start := min(max(0, slices.IndexFunc(list, current)-mostListed/2), len(list)-mostListed)
 	return list[start : start+mostListed]
 }
 
@@ -347,37 +346,32 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 	if s.index.Domains != "" {
 		out.Up = &row{Text: "All domains", URL: relative(url, s.index.Domains, "")}
 	}
-	for _, doc := range d.Documents {
+	for _, doc := range nearby(d.Documents, func(doc *corpus.Document) bool { return s.documentURL(doc) == url }) {
 		out.Links = append(out.Links, row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.documentURL(doc) == url})
 	}
-	out.Links = nearby(out.Links)
 	if !rules {
 		return out
 	}
-	for _, p := range d.Principles {
+	for _, p := range nearby(d.Principles, func(p *corpus.Principle) bool { return p.Page() == url }) {
 		out.Rules = append(out.Rules, row{Text: brief(p.Title), Number: fmt.Sprint(p.Number), URL: relative(url, p.Page(), ""), Current: p.Page() == url})
 	}
-	out.Rules = nearby(out.Rules)
 	return out
 }
 
 // folderSide is the navigation of a page of no domain: the documents beside it.
-func (s *builder) folderSide(url string) *side {
+func (s *builder) folderSide(current *corpus.Document, url string) *side {
 	folder := path.Dir(url)
 	out := &side{Title: "Documents"}
 	if folder != "." {
 		out.Title = folderTitle(folder)
 		out.Up = &row{Text: s.options.Title, URL: relative(url, corpus.HomePage, "")}
 	}
-	for _, d := range s.corpus.Documents {
-		if d.Domain == nil && path.Dir(s.documentURL(d)) == folder {
-			out.Links = append(out.Links, row{Text: shortTitle(d), URL: s.documentLink(url, d), Current: s.documentURL(d) == url})
-		}
+	for _, d := range nearby(s.byFolder[folder], func(d *corpus.Document) bool { return d == current }) {
+		out.Links = append(out.Links, row{Text: shortTitle(d), URL: s.documentLink(url, d), Current: d == current})
 	}
 	if len(out.Links) < 2 {
 		return nil
 	}
-	out.Links = nearby(out.Links)
 	return out
 }
 

@@ -13,6 +13,7 @@ import (
 	"io/fs"
 	"maps"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -90,7 +91,8 @@ type plan struct {
 	fsys       fs.FS
 	addresses  *corpus.Addresses
 	index      corpus.IndexPages
-	principles []*corpus.Principle // of all domains
+	principles []*corpus.Principle           // of all domains
+	byFolder   map[string][]*corpus.Document // documents outside of domains, by the folder of their pages
 	// What one page or another needs is made when it is asked for first, since
 	// a preview renders one page of a plan.
 	outlines   map[*corpus.Document]func() *outline
@@ -139,6 +141,7 @@ type Site struct {
 func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	s := &builder{plan: &plan{
 		corpus: c, options: o, fsys: fsys,
+		byFolder:   map[string][]*corpus.Document{},
 		links:      sync.OnceValue(c.Links),
 		addresses:  c.Addresses(),
 		outlines:   make(map[*corpus.Document]func() *outline, len(c.Documents)),
@@ -150,6 +153,10 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	s.asked = sync.OnceValue(s.newAsked)
 	s.checkIDs = sync.OnceValue(s.newCheckIDs)
 	for _, d := range c.Documents {
+		if d.Domain == nil {
+			folder := path.Dir(s.documentURL(d))
+			s.byFolder[folder] = append(s.byFolder[folder], d)
+		}
 		s.outlines[d] = corpus.Remember(func() *outline { return s.newOutline(d) })
 		s.identified[d] = sync.OnceValue(func() *identified { return s.newIdentified(d) })
 	}
