@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -72,10 +73,7 @@ func (s *builder) phases() []*phase {
 	slices.SortFunc(out, func(a, b *phase) int {
 		x, _ := corpus.ParseSince(a.name)
 		y, _ := corpus.ParseSince(b.name)
-		if c := x.Compare(y); c != 0 {
-			return c
-		}
-		return strings.Compare(a.name, b.name)
+		return cmp.Or(x.Compare(y), strings.Compare(a.name, b.name))
 	})
 	return out
 }

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"path"
 	"strings"
 
@@ -258,10 +259,7 @@ func (b *unitBuilder) text() {
 		}
 	}
 	unit := func(sec *parse.Section) *search.Unit {
-		if u := b.bySection[sec]; u != nil {
-			return u
-		}
-		return b.bySection[nil]
+		return cmp.Or(b.bySection[sec], b.bySection[nil])
 	}
 	references := map[*parse.Block][]*corpus.Reference{}
 	for _, ref := range b.doc.References {
@@ -274,10 +272,7 @@ func (b *unitBuilder) text() {
 		if block.Kind == parse.HeadingBlock || block.Generated || b.quiet[block] {
 			continue
 		}
-		u := rowOf[block]
-		if u == nil {
-			u = unit(block.Section)
-		}
+		u := cmp.Or(rowOf[block], unit(block.Section))
 		if len(u.Excerpt) < excerptBytes && rowOf[block] == nil && block.Kind == parse.ParagraphBlock && !block.Header {
 			u.Excerpt = shorten(strings.TrimSpace(u.Excerpt+" "+b.s.named(block, references[block])), excerptBytes)
 		}

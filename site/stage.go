@@ -1,9 +1,9 @@
 package site
 
 import (
-	"crypto/rand"
-	"encoding/hex"
 	"errors"
+	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -39,7 +39,7 @@ func newStage(dir string) (*stage, error) {
 	const attempts = 10 // a build that cleans up may take the folder before it is locked
 	var err error
 	for range attempts {
-		s := &stage{path: stagePrefix(dir) + randomName()}
+		s := &stage{path: stagePrefix(dir) + fmt.Sprintf("%016x", rand.Uint64())}
 		if err = os.Mkdir(s.path, 0o755); err != nil {
 			return nil, err
 		}
@@ -61,12 +61,6 @@ func (s *stage) remove() {
 
 func stagePrefix(dir string) string {
 	return filepath.Join(filepath.Dir(dir), "."+filepath.Base(dir)+".")
-}
-
-func randomName() string {
-	var b [8]byte
-	_, _ = rand.Read(b[:]) // never fails: crypto/rand ends the program instead
-	return hex.EncodeToString(b[:])
 }
 
 var stageName = regexp.MustCompile(`^[0-9a-f]{16}(\.old)?$`)

@@ -71,11 +71,7 @@ func (s *builder) principleText(p *corpus.Principle) string {
 	if numbers := p.CoreNumbers(); len(numbers) > 0 {
 		var names []string
 		for _, n := range numbers {
-			name := fmt.Sprintf("C%d", n)
-			if core := s.corpus.CoreByNumber(n); core != nil {
-				name += " " + brief(core.Title)
-			}
-			names = append(names, name)
+			names = append(names, s.coreName(n))
 		}
 		fmt.Fprintf(&b, "Derives from: %s.\n", strings.Join(names, ", "))
 	}
@@ -119,15 +115,12 @@ func (s *builder) llms(w io.Writer) error {
 		fmt.Fprintf(&b, "> Engineering principles: %s in %s, each traced to the core principles it derives from, with what violates it.\n\n", count(principles, "principle"), count(len(s.corpus.Domains), "domain"))
 		b.WriteString("Principles are cited as in messaging P4; the text of each is at its domain's folder, as in `domains/messaging/p4.md`. " + data)
 	}
-	item := func(d *corpus.Document) {
-		fmt.Fprintf(&b, "- [%s](%s): %s\n", strings.ReplaceAll(documentTitle(d), "]", `\]`), escapePath(corpus.MarkdownTwin(s.documentURL(d))), describeDocument(d))
-	}
 	section := func(title string, documents []*corpus.Document) {
 		if len(documents) > 0 {
 			fmt.Fprintf(&b, "\n## %s\n\n", title)
 		}
 		for _, d := range documents {
-			item(d)
+			fmt.Fprintf(&b, "- [%s](%s): %s\n", strings.ReplaceAll(documentTitle(d), "]", `\]`), escapePath(corpus.MarkdownTwin(s.documentURL(d))), describeDocument(d))
 		}
 	}
 	if s.corpus.Core != nil {

@@ -4,15 +4,7 @@ import "math/bits"
 
 // alphabet are the 64 characters from # to c without the backslash: a
 // JavaScript string holds them without escapes.
-var alphabet = func() (out [64]byte) {
-	for i := range out {
-		out[i] = byte('#' + i)
-		if out[i] >= '\\' {
-			out[i]++
-		}
-	}
-	return out
-}()
+const alphabet = "#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[]^_`abc"
 
 // A bitWriter packs numbers into characters, six bits each, the first bit the
 // highest.

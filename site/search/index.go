@@ -55,16 +55,6 @@ const (
 	lengthShare                           = 750  // b, of the body's length
 )
 
-// A class is the best field that a term has in a unit.
-type class uint8
-
-const (
-	inID class = iota
-	inTitle
-	inHeadings
-	inBody
-)
-
 // A grade says in which field a unit has a term, and how often where that is
 // the body. Grades are sorted so that frequent ones have short codes.
 type grade uint8
@@ -78,8 +68,6 @@ const (
 	grades
 )
 
-var gradeClass = [grades]class{inBody, inBody, inHeadings, inTitle, inID}
-
 // gradeFrequency are the weighted frequencies that a grade stands for, the
 // body's still to be divided by the norm of its length.
 var gradeFrequency = [grades]int{1000, 2500, weightHeadings, weightTitle, weightID}
@@ -92,7 +80,7 @@ var lengthClasses = [...]int{250, 500, 750, 1000, 1400, 2000, 3000, 5000}
 // hundredths of the weight of the term.
 func impact(g grade, length int) int {
 	tf := gradeFrequency[g]
-	if gradeClass[g] == inBody {
+	if g <= bodyOften {
 		tf = tf * 1000 / (1000 - lengthShare + lengthShare*lengthClasses[length]/1000)
 	}
 	return 100 * tf / (saturation + tf)
@@ -141,7 +129,7 @@ func (x *Index) Add(p Page, units []*Unit) {
 				x.addTerm(word, idGrade) // the parts of an id are other names
 			}
 		}
-		x.units = append(x.units, indexed{unitLine(u), len(x.pages), u.Kind.Rank(), length, different(parts(u.Title))})
+		x.units = append(x.units, indexed{unitLine(u), len(x.pages), u.Kind.Rank(), length, countParts(u.Title)})
 	}
 	x.pages = append(x.pages, Page{p.URL, strings.Clone(p.Title), strings.Clone(p.Place)})
 }
@@ -228,12 +216,14 @@ func (k Kind) Rank() int {
 	return 0
 }
 
-// parts are those of all words of a text.
-func parts(text string) (out []string) {
-	for _, word := range Words(text) {
-		out = append(out, Parts(word)...)
+// countParts returns the number of different word parts in a text.
+func countParts(text string) int {
+	var all []string
+	for word := range words(text) {
+		all = append(all, Parts(word)...)
 	}
-	return out
+	slices.Sort(all)
+	return len(slices.Compact(all))
 }
 
 func lengthClass(length, average int) int {
@@ -261,7 +251,7 @@ func (x *Index) spells(term string) bool {
 		return false
 	}
 	ps := *x.postings[term]
-	return len(ps) >= 8 || slices.ContainsFunc(ps, func(p posting) bool { return gradeClass[p.grade()] <= inTitle })
+	return len(ps) >= 8 || slices.ContainsFunc(ps, func(p posting) bool { return p.grade() >= titleGrade })
 }
 
 func letters(word string) bool {
@@ -286,26 +276,16 @@ func quarterLog2(n, d int) int {
 	return out
 }
 
-func different(words []string) int {
-	slices.Sort(words)
-	return len(slices.Compact(words))
-}
-
 // compareUTF16 orders as JavaScript compares strings.
 func compareUTF16(a, b string) int {
-	ascii := true
 	for i := range min(len(a), len(b)) {
 		if a[i] >= 0x80 || b[i] >= 0x80 {
-			ascii = false
-			break
+			return slices.Compare(utf16.Encode([]rune(a)), utf16.Encode([]rune(b)))
 		}
 	}
-	if ascii {
-		return cmp.Compare(a, b)
-	}
-	return slices.Compare(utf16.Encode([]rune(a)), utf16.Encode([]rune(b)))
+	return cmp.Compare(a, b)
 }
 
 func onlyInBody(ps []posting) bool {
-	return !slices.ContainsFunc(ps, func(p posting) bool { return gradeClass[p.grade()] != inBody })
+	return !slices.ContainsFunc(ps, func(p posting) bool { return p.grade() > bodyOften })
 }

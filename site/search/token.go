@@ -158,6 +158,5 @@ func isCode(word string) bool {
 		}
 		number = word[1:]
 	}
-	return name != "" && number != "" && strings.IndexFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) < 0 &&
-		strings.Trim(number, "0123456789") == ""
+	return name != "" && number != "" && letters(name) && strings.Trim(number, "0123456789") == ""
 }

@@ -9,7 +9,6 @@ import (
 	"context"
 	"crypto/rand"
 	_ "embed"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"html"
@@ -20,6 +19,7 @@ import (
 	"net/http"
 	"net/netip"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -74,9 +74,7 @@ func New(source Source, hosts ...string) *Server {
 			s.hosts[strings.ToLower(h)] = true
 		}
 	}
-	var random [8]byte
-	_, _ = rand.Read(random[:]) // never fails: crypto/rand ends the program instead
-	s.start = hex.EncodeToString(random[:])
+	s.start = rand.Text()
 	s.state = &state{next: make(chan struct{})}
 	return s
 }
@@ -91,37 +89,28 @@ const grace = 30 * time.Millisecond
 func (s *Server) Run(ctx context.Context, changes <-chan struct{}) {
 	var checks sync.WaitGroup
 	defer checks.Wait()
-	over := make(chan struct{}) // closed when the state that is checked is of no more interest
+	stop := func() {} // cancels the running check
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-changes:
 		}
-		close(over)
-		over = make(chan struct{})
+		stop()
 		site, err := s.source.Load(ctx)
 		if ctx.Err() != nil {
 			return
 		}
 		if loaded := s.publish(site, err); err == nil {
-			until := over
-			checks.Go(func() { s.check(ctx, loaded, until) })
+			checking, cancel := context.WithCancel(ctx)
+			stop = cancel
+			checks.Go(func() { s.check(checking, loaded) })
 		}
 	}
 }
 
 // check checks a loaded state, unless that takes until it is over.
-func (s *Server) check(ctx context.Context, loaded *state, over <-chan struct{}) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	go func() {
-		select {
-		case <-over:
-			cancel()
-		case <-ctx.Done():
-		}
-	}()
+func (s *Server) check(ctx context.Context, loaded *state) {
 	select {
 	case <-ctx.Done():
 		return
@@ -204,7 +193,7 @@ func (s *Server) page(w http.ResponseWriter, r *http.Request) {
 		send(w, r, http.StatusInternalServerError, ".html", live(errorPage("The corpus cannot be loaded", state.fault.Error(), reloads)))
 		return
 	case state.site == nil:
-		send(w, r, http.StatusServiceUnavailable, ".html", live(errorPage("The corpus is being loaded", "this takes a moment", "The page will reload automatically.")))
+		send(w, r, http.StatusServiceUnavailable, ".html", live(errorPage("The corpus is being loaded", "This takes a moment.", "The page will reload automatically.")))
 		return
 	}
 	site := state.site
@@ -221,7 +210,7 @@ func (s *Server) page(w http.ResponseWriter, r *http.Request) {
 			http.ServeContent(w, r, name, time.Time{}, copied)
 			return
 		}
-		err = errors.New("it cannot be read from any place")
+		err = errors.New("the file doesn't support seeking")
 	}
 	if !ok {
 		content, ok, err = site.Render(name)
@@ -246,7 +235,7 @@ func (s *Server) page(w http.ResponseWriter, r *http.Request) {
 func live(content []byte, token string) []byte {
 	tag := `<script src="` + livePath + `" data-seen="` + token + `" defer></script>`
 	if i := bytes.LastIndex(content, []byte("</body>")); i >= 0 {
-		return bytes.Join([][]byte{content[:i], []byte(tag + "\n"), content[i:]}, nil)
+		return slices.Concat(content[:i], []byte(tag+"\n"), content[i:])
 	}
 	return append(bytes.Clone(content), tag...)
 }

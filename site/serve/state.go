@@ -63,11 +63,6 @@ func (s *Server) loadToken(of *state) string { return fmt.Sprintf("%s-%d-", s.st
 // events is the stream by which an open page learns what has changed since the
 // state that it shows: everything, or the findings alone.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
-	flusher, ok := w.(http.Flusher)
-	if !ok {
-		http.Error(w, "This connection doesn't support streaming.", http.StatusInternalServerError)
-		return
-	}
 	seen := r.URL.Query().Get("seen")
 	if last := r.Header.Get("Last-Event-ID"); last != "" {
 		seen = last // the browser opened a stream again that had broken off
@@ -86,7 +81,9 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 			}
 			seen = token
 		}
-		flusher.Flush()
+		if http.NewResponseController(w).Flush() != nil {
+			return
+		}
 		select {
 		case <-r.Context().Done():
 			return

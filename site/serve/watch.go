@@ -62,8 +62,7 @@ func (w *Watcher) Run(ctx context.Context) {
 
 // await waits until the folder is there.
 func (w *Watcher) await(ctx context.Context) {
-	ticker := time.NewTicker(poll / 4)
-	defer ticker.Stop()
+	tick := time.Tick(poll / 4)
 	for {
 		if info, err := os.Stat(w.Dir); err == nil && info.IsDir() {
 			return
@@ -71,7 +70,7 @@ func (w *Watcher) await(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-ticker.C:
+		case <-tick:
 		}
 	}
 }
@@ -186,9 +185,8 @@ func enough(err error) error {
 
 // look compares names, sizes and times of all files every so often.
 func (w *Watcher) look(ctx context.Context, every time.Duration) {
-	ticker := time.NewTicker(every)
-	defer ticker.Stop()
-	before := "nothing was looked at"
+	tick := time.Tick(every)
+	before := "not polled yet"
 	for {
 		if now := w.seen(); now != before {
 			before = now
@@ -197,7 +195,7 @@ func (w *Watcher) look(ctx context.Context, every time.Duration) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-ticker.C:
+		case <-tick:
 		}
 	}
 }
