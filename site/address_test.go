@@ -14,8 +14,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// TestAddressesAreReserved holds that package address knows every file of a site
-// that is neither a document's, nor a file of the corpus, nor an alias.
+// TestAddressesAreReserved checks that the corpus reserves the path of every generated file.
 func TestAddressesAreReserved(t *testing.T) {
 	for name, fsys := range map[string]fs.FS{"large": archive(large), "own": own(), "plain": archive("-- domains/a.md --\n# A\n")} {
 		c, err := corpus.Load(t.Context(), fsys, config.Default())
@@ -58,12 +57,11 @@ func TestAddressesAreReserved(t *testing.T) {
 	}
 }
 
-// sometimes are the files that a site has only with a diagram, with dates, or for a
-// domain that has something to collect. Their addresses are always reserved: a document
-// does not move when the first diagram is drawn.
+// sometimes matches optional files, such as the diagram script and the feed. Their paths are always reserved,
+// so that adding a diagram doesn't move a document.
 var sometimes = regexp.MustCompile(`^(assets/mermaid.*|changes\.html|(violations|examples|comparisons)/.*)$`)
 
-// clashing is a corpus in which much would stand at one address.
+// clashing is a corpus in which many files compete for the same paths.
 const clashing = small + `-- domains/sample/p1.md --
 ---
 aliases: [search, domains/sample/p1, old]
@@ -120,7 +118,7 @@ func TestTakenAddresses(t *testing.T) {
 	crawlSmall(t, files)
 }
 
-// TestPlainTree holds what a tree without domains is shown as.
+// TestPlainTree checks the site of a tree without domains.
 func TestPlainTree(t *testing.T) {
 	fsys := archive(`-- index.md --
 # The Manual
@@ -174,7 +172,7 @@ Back to [the manual](../index.md#the-manual).
 	}
 	crawlSmall(t, files)
 
-	// Without an index the home page says what there is.
+	// Without an index, the home page lists the documents.
 	fsys = archive("-- notes.md --\n# Notes\n-- b/a.md --\n# A\n-- b/c/d.md --\n# D\n")
 	if c, err = corpus.Load(t.Context(), fsys, cfg); err != nil {
 		t.Fatal(err)

@@ -10,11 +10,11 @@ import (
 	"atelier/internal/source"
 )
 
-// longestAddress is the most bytes of a bare address that becomes a link.
+// longestAddress is the maximum length in bytes of a bare URL that becomes a link.
 const longestAddress = 2048
 
-// bareAddresses are the addresses in the text that starts with a node, by the rules that
-// GitHub has for them. The parser could find them, but that would double its time.
+// bareAddresses finds bare URLs in the text that starts at a node, using GitHub's rules. Finding them in the
+// parser would double the parsing time.
 func (r *renderer) bareAddresses(n *ast.Text) []*mark {
 	text := r.text()
 	start, stop := n.Segment.Start, n.Segment.Stop
@@ -62,10 +62,10 @@ func isWeb(scheme string) bool {
 	return strings.EqualFold(scheme, "http") || strings.EqualFold(scheme, "https")
 }
 
-// addressLength is the length of the address that a text starts with, whose host starts
-// at an offset; 0 if there is no host.
+// addressLength returns the length of the URL at the start of text, or 0 if it has no host at the given
+// offset.
 func addressLength(text string, host int) int {
-	const longest = 253 // of a name in the DNS
+	const longest = 253 // the limit for a DNS name
 	end := host + strings.IndexFunc(text[host:min(len(text), host+longest)]+" ", func(r rune) bool {
 		return r < 0x80 && !isLetter(byte(r)) && !(r >= '0' && r <= '9') && r != '-' && r != '_' && r != '.'
 	})
@@ -80,7 +80,7 @@ func addressLength(text string, host int) int {
 	return trimAddress(text[:end])
 }
 
-// trimAddress is the length of an address without the punctuation of the sentence after it.
+// trimAddress returns the length of a URL without trailing punctuation.
 func trimAddress(text string) int {
 	open, closed := strings.Count(text, "("), strings.Count(text, ")")
 	for end := len(text); end > 0; end-- {
@@ -103,8 +103,7 @@ func trimAddress(text string) int {
 	return 0
 }
 
-// withAddresses are the marks within a range of text and the addresses in it, in order. A
-// mark in an address is left out.
+// withAddresses merges marks with the URLs in a range of text. It drops marks that overlap a URL.
 func withAddresses(marks, addresses []*mark, start, stop int) []*mark {
 	if len(addresses) == 0 {
 		return marks

@@ -44,8 +44,8 @@ func BenchmarkBuild(b *testing.B) {
 	}
 }
 
-// BenchmarkSave is what a save costs in the preview: one document of 1,000 is
-// parsed, the corpus linked, and one page rendered.
+// BenchmarkSave measures a save in the preview: parsing one of 1,000 documents, linking, and rendering one
+// page.
 func BenchmarkSave(b *testing.B) {
 	docs := corpustest.Generate(1000)
 	fsys := corpustest.FS(docs)

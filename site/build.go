@@ -23,8 +23,7 @@ type run struct {
 	done atomic.Int64 // pages
 }
 
-// Each gives every file of the site to a sink as soon as it is rendered, so that none of
-// them stays in memory.
+// Each passes each file to a sink as soon as it is rendered, so that no file stays in memory.
 func (s *Site) Each(ctx context.Context, sink Sink) error {
 	r, c := &run{Site: s, ctx: ctx, sink: sink}, s.builder.corpus
 	pages := map[*corpus.Domain][]page{}
@@ -35,7 +34,7 @@ func (s *Site) Each(ctx context.Context, sink Sink) error {
 	}
 	model := r.file(corpus.ModelFile, func(w io.Writer) error { return s.builder.model(ctx, w) })
 	if c.Closed() {
-		s.builder.asked() // made from open documents, the items would keep them in memory
+		s.builder.asked() // now, because items from open documents would keep those in memory
 	}
 	index := s.builder.newSearch()
 	for _, domains := range c.Parts() {

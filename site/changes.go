@@ -12,13 +12,13 @@ import (
 	"atelier/internal/source"
 )
 
-// A Week is what changed in meaning in the week that ends with a day.
+// A Week has the changes in meaning during the seven days up to End.
 type Week struct {
 	End     time.Time
 	Changes []*changes.Change
 }
 
-// changesURL is the page of changes; "" if git doesn't know them.
+// changesURL returns the path of the Changes page, or "" if there is no git history.
 func (s *plan) changesURL() string {
 	if len(s.options.Weeks) == 0 {
 		return ""
@@ -36,7 +36,7 @@ type week struct {
 	Entries            []weekEntry
 }
 
-// A weekEntry is a document or rule with what was done to it.
+// A weekEntry describes a change to a document or rule.
 type weekEntry struct {
 	row
 	Did  string
@@ -44,7 +44,7 @@ type weekEntry struct {
 	Rows []string
 }
 
-// A segment is a piece of text; New says that it was added.
+// A segment is a piece of text. New is true if it was added.
 type segment struct {
 	Text string
 	New  bool
@@ -61,7 +61,7 @@ func (s *builder) changesPage() view {
 		for _, c := range w.Changes {
 			s.addChange(&entry, c, url, added, violations, counts)
 		}
-		// What is new tells more than what is said in other words.
+		// List additions first and rewordings last.
 		slices.SortStableFunc(entry.Entries, func(a, b weekEntry) int { return cmp.Compare(news(a.Did), news(b.Did)) })
 		entry.Summary = summaryOf(counts)
 		if len(entry.Entries) == 0 && entry.Summary == "" {
@@ -72,7 +72,7 @@ func (s *builder) changesPage() view {
 	return v
 }
 
-// news is the place of a kind of change among the others.
+// news returns the sort key of a kind of change.
 func news(did string) int {
 	switch changes.Action(did) {
 	case changes.Added:
@@ -83,7 +83,7 @@ func news(did string) int {
 	return 1
 }
 
-// summaryOf names the most telling numbers of a week.
+// summaryOf returns the two most important counts of a week.
 func summaryOf(counts map[string]int) string {
 	var out []string
 	for _, what := range []string{"document added", "rule added", "rule reworded", "violation added", "document removed", "rule removed", "violation removed"} {
@@ -95,12 +95,11 @@ func summaryOf(counts map[string]int) string {
 	return strings.Join(out, ", ")
 }
 
-// addChange adds a change to a week. Violations are rows of their document. References
-// and traces follow from the text, and what a new document brings follows from that, so
-// neither is listed.
+// addChange adds a change to a week. Violations are listed under their document. References, traces, and the
+// contents of new documents aren't listed.
 //
-// The page names and quotes only what the corpus still has. Git also knows files that are
-// ignored now, and secrets that somebody removed: these are only counted.
+// The page names and quotes only text that is still in the corpus. The history may contain removed secrets and
+// files that are now ignored, so these changes are only counted.
 func (s *builder) addChange(w *week, c *changes.Change, url string, added, violations map[string]bool, counts map[string]int) {
 	if c.Kind != changes.Document && c.After != nil && added[c.After.Path] {
 		return
@@ -112,7 +111,7 @@ func (s *builder) addChange(w *week, c *changes.Change, url string, added, viola
 			return
 		}
 		text := c.After.Text
-		if c.Action == changes.Changed { // the rules that it breaches follow
+		if c.Action == changes.Changed { // the text ends with the breached rules
 			text = text[:max(0, strings.LastIndex(text, " — "))]
 		}
 		if !violations[c.After.Path+"\x00"+text] {
@@ -125,7 +124,7 @@ func (s *builder) addChange(w *week, c *changes.Change, url string, added, viola
 	case changes.Document, changes.Principle, changes.Core, changes.AntiPattern:
 		d := s.corpus.Document(c.Name)
 		if c.Kind == changes.Document && d != nil && d.Domain != nil && d != d.Domain.First && added[d.Domain.First.Path] {
-			return // the domain is new, and listed
+			return // the new domain is already listed
 		}
 		counts[map[changes.Kind]string{changes.Document: "document", changes.Principle: "rule", changes.Core: "core principle", changes.AntiPattern: "anti-pattern"}[c.Kind]+" "+string(c.Action)]++
 		named := corpus.Named{Document: d}
@@ -144,7 +143,7 @@ func (s *builder) addChange(w *week, c *changes.Change, url string, added, viola
 	}
 }
 
-// violationsNow are the violations of the corpus, each behind the path of its document.
+// violationsNow returns the set of current violations, keyed by document path and text.
 func (s *builder) violationsNow() map[string]bool {
 	out := map[string]bool{}
 	for _, d := range s.corpus.Documents {
@@ -155,7 +154,7 @@ func (s *builder) violationsNow() map[string]bool {
 	return out
 }
 
-// saysNow reports whether something still has the text of an excerpt.
+// saysNow reports whether the current text still contains an excerpt.
 func saysNow(named corpus.Named, diff []segment) bool {
 	text := ""
 	switch {
@@ -173,7 +172,7 @@ func saysNow(named corpus.Named, diff []segment) bool {
 	return strings.Contains(text, strings.Trim(source.OneLine(excerpt.String()), "… "))
 }
 
-// addedDocuments are the paths of the documents that a week brought.
+// addedDocuments returns the paths of new documents.
 func addedDocuments(list []*changes.Change) map[string]bool {
 	out := map[string]bool{}
 	for _, c := range list {
@@ -184,7 +183,7 @@ func addedDocuments(list []*changes.Change) map[string]bool {
 	return out
 }
 
-// documentEntry is the entry of a week for the violations of a document.
+// documentEntry finds or adds the entry that lists a document's violations.
 func (s *builder) documentEntry(w *week, d *corpus.Document, url string) *weekEntry {
 	text, link, did := s.nameOf(d), s.documentLink(url, d), s.placeOf(d)
 	for i := range w.Entries {
@@ -196,10 +195,10 @@ func (s *builder) documentEntry(w *week, d *corpus.Document, url string) *weekEn
 	return &w.Entries[len(w.Entries)-1]
 }
 
-// excerptWords bounds the text around the first changes of a reworded text.
+// excerptWords is the maximum length of an excerpt.
 const excerptWords = 45
 
-// diffExcerpt is the new text around its first changes, with what is new marked.
+// diffExcerpt returns the new text around its first changes, with insertions marked.
 func diffExcerpt(words []source.DiffSegment) []segment {
 	var out []segment
 	left := excerptWords
@@ -242,7 +241,7 @@ func diffExcerpt(words []source.DiffSegment) []segment {
 	return out
 }
 
-// lastChange is the newest change of any document, or nil.
+// lastChange returns the newest change of any document, or nil.
 func (s *builder) lastChange() *origin {
 	var newest time.Time
 	for _, c := range s.options.Changes {
@@ -256,7 +255,7 @@ func (s *builder) lastChange() *origin {
 	return &origin{Date: newest.UTC().Format(time.DateOnly), Changed: newest.UTC().Format("2 January 2006")}
 }
 
-// nameEntry links an entry to the page of what it is about, and says what that is.
+// nameEntry sets the name, link, and description of an entry.
 func (s *builder) nameEntry(e *weekEntry, named corpus.Named, url string) {
 	place := ""
 	switch {

@@ -12,7 +12,7 @@ import (
 	"atelier/internal/source"
 )
 
-// TestDiffExcerpt holds that an excerpt of a reworded text reads like the new text.
+// TestDiffExcerpt checks that an excerpt of a reworded text reads like the new text.
 func TestDiffExcerpt(t *testing.T) {
 	long := strings.Repeat("word ", excerptWords)
 	for _, c := range []struct{ before, after, want string }{
@@ -30,8 +30,8 @@ func TestDiffExcerpt(t *testing.T) {
 	}
 }
 
-// TestChangesShowNothingRemoved holds that the page of changes has no text and no name
-// that the corpus lacks today: a secret that was committed and removed is in git only.
+// TestChangesShowNothingRemoved checks that the Changes page shows only text and names from the current
+// corpus, so it can't leak a removed secret.
 func TestChangesShowNothingRemoved(t *testing.T) {
 	load := func(first, others string) *corpus.Corpus {
 		t.Helper()

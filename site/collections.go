@@ -13,7 +13,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// collections lists the pages that gather something from all documents.
+// collections lists the pages that collect content from all documents.
 func (s *builder) collections() []page {
 	var out []page
 	of := func(d *corpus.Domain, url string, render func(*builder) view) {
@@ -61,17 +61,16 @@ func (s *builder) collections() []page {
 	return out
 }
 
-// A gallery gathers things of one kind: a page lists the domains, and each domain has a
-// page of its own.
+// A gallery collects one kind of content, such as examples. It has an index page and one page per domain.
 type gallery struct {
 	url, title, word, lead string
 	entries                func(*builder, *corpus.Domain, string) []exhibit
 }
 
-// An exhibit is one thing, and the rule or section that it belongs to.
+// An exhibit is an entry of a gallery.
 type exhibit struct {
 	Group row
-	// Title leads to where it is from; "" if the group says so already.
+	// Title, URL, and Where describe the source. They are empty if the HTML links to it.
 	Title, URL, Where string
 	HTML              template.HTML
 }
@@ -85,7 +84,7 @@ func (s *builder) galleries() []gallery {
 	return slices.DeleteFunc(all, func(g gallery) bool { return g.url == "" })
 }
 
-// size is the number of things that a domain has for a gallery.
+// size returns the number of entries that a domain has in a gallery.
 func (g gallery) size(d *corpus.Domain) int {
 	n := 0
 	for _, doc := range d.Documents {
@@ -101,7 +100,7 @@ func (g gallery) size(d *corpus.Domain) int {
 	return n
 }
 
-// collectionPage is the page of a gallery, or that of one domain in it.
+// collectionPage is a gallery's index page or one of its domain pages.
 type collectionPage struct {
 	*frame
 	Rows   []row
@@ -115,7 +114,7 @@ func (s *builder) galleryIndex(g gallery) view {
 	return v
 }
 
-// parts are the parts of a page by domain, each with the number of things that it has.
+// parts links to the per-domain parts of a page, and shows the size of each part.
 func (s *builder) parts(url string, size func(*corpus.Domain) int) []row {
 	var out []row
 	for _, d := range byName(s.corpus.Domains) {
@@ -146,7 +145,7 @@ func (s *builder) galleryPart(g gallery, d *corpus.Domain) view {
 	return v
 }
 
-// ruleRow is a rule as the heading of what belongs to it; that of no rule is the domain.
+// ruleRow returns the heading for a rule's entries. If p is nil, the heading links to the domain.
 func (s *builder) ruleRow(p *corpus.Principle, d *corpus.Domain, url string) row {
 	if p == nil {
 		return row{Text: "Other", URL: s.documentLink(url, d.First)}
@@ -154,7 +153,7 @@ func (s *builder) ruleRow(p *corpus.Principle, d *corpus.Domain, url string) row
 	return row{Text: idIn(d, p) + " " + brief(p.Title), URL: relative(url, p.Page(), "")}
 }
 
-// violationsOf are the violations of a domain, a list for each rule.
+// violationsOf returns the violations of a domain, in one list per rule.
 func (s *builder) violationsOf(d *corpus.Domain, url string) []exhibit {
 	lists := map[*corpus.Principle]*strings.Builder{}
 	var order []*corpus.Principle
@@ -181,7 +180,7 @@ func (s *builder) violationsOf(d *corpus.Domain, url string) []exhibit {
 	return out
 }
 
-// inOrder sorts rules: those of the domain by number, then those of others, then none.
+// inOrder sorts rules by domain and number. The rules of d come first, and nil comes last.
 func (s *builder) inOrder(rules []*corpus.Principle, d *corpus.Domain) {
 	key := func(p *corpus.Principle) int {
 		switch {
@@ -200,7 +199,7 @@ func (s *builder) inOrder(rules []*corpus.Principle, d *corpus.Domain) {
 	})
 }
 
-// examplesOf are the code blocks of a domain, by the first rule of their sections.
+// examplesOf returns the code blocks of a domain, grouped by the first rule of their section.
 func (s *builder) examplesOf(d *corpus.Domain, url string) []exhibit {
 	byRule := map[*corpus.Principle][]exhibit{}
 	var order []*corpus.Principle
@@ -223,7 +222,7 @@ func (s *builder) examplesOf(d *corpus.Domain, url string) []exhibit {
 	return out
 }
 
-// comparisonsOf are the comparison tables of a domain, by document.
+// comparisonsOf returns the comparison tables of a domain, by document.
 func (s *builder) comparisonsOf(d *corpus.Domain, url string) []exhibit {
 	var out []exhibit
 	for _, doc := range d.Documents {
@@ -248,7 +247,7 @@ func (s *builder) exhibitOf(d *corpus.Document, sec *parse.Section, n ast.Node, 
 	return e
 }
 
-// introduction is the last paragraph of a section before an offset, or else its first.
+// introduction renders a section's last paragraph before an offset, or else its first paragraph.
 func (s *builder) introduction(d *corpus.Document, sec *parse.Section, before int, url string) template.HTML {
 	if sec == nil {
 		return ""
@@ -268,8 +267,7 @@ func (s *builder) introduction(d *corpus.Document, sec *parse.Section, before in
 	return "<p>" + s.prose(d, last, url) + "</p>\n"
 }
 
-// ruleOf is the first rule that a section, or one around it, defines or names in its
-// heading; nil if there is none.
+// ruleOf returns the first rule that the heading of a section or its parents defines or names, or nil.
 func (s *builder) ruleOf(d *corpus.Document, sec *parse.Section) *corpus.Principle {
 	for ; sec != nil; sec = sec.Parent {
 		if isOverview(d) {

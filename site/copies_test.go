@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// TestLinksToFiles holds where links to files lead that are no documents: to a copy, to
-// the repository if there is no copy, or nowhere.
+// TestLinksToFiles checks that links to other files lead to a copy, to the repository, or nowhere.
 func TestLinksToFiles(t *testing.T) {
 	fsys := archive(`-- domains/a/first-principles.md --
 # A — First Principles

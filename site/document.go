@@ -18,21 +18,18 @@ import (
 	"atelier/internal/source"
 )
 
-// documentPage is the page of a document. That of a domain's first principles lists
-// its documents and rules before the text.
+// documentPage is the page of a document. A domain's overview also lists its documents and rules.
 type documentPage struct {
 	*frame
-	// ID is the anchor of the title, Heading the title as the page shows it. It is empty
-	// if the text has a title of its own.
+	// ID is the anchor of the title. Heading is empty if the text has a title in raw HTML.
 	ID      string
 	Heading template.HTML
-	// Applies are the rules that a derived document is about, Also the others that its
-	// header names, See what it refers to.
+	// These are the primary rules, the other rules, and the cross-links of the derivation header.
 	Applies, Also, See []row
 	Documents, Rules   []row
 	RuleCount          string
 	Text               template.HTML
-	// Derivation is the header of a derived document as it is written.
+	// Derivation is the full text of the derivation header.
 	Derivation template.HTML
 	Origin     *origin
 	LinkedFrom []row
@@ -65,7 +62,7 @@ func (s *builder) document(d *corpus.Document) view {
 	return v
 }
 
-// nameOf is the title of a document's page: that of a domain for its first principles.
+// nameOf returns the title of a document's page. An overview uses the title of its domain.
 func (s *plan) nameOf(d *corpus.Document) string {
 	if isOverview(d) {
 		return domainTitle(d.Domain)
@@ -73,7 +70,7 @@ func (s *plan) nameOf(d *corpus.Document) string {
 	return shortTitle(d)
 }
 
-// sectionOfSite is the entry of the bar that a document belongs to.
+// sectionOfSite returns the entry of the top bar that a document belongs to.
 func (s *builder) sectionOfSite(d *corpus.Document) string {
 	switch {
 	case d.Domain != nil:
@@ -84,7 +81,7 @@ func (s *builder) sectionOfSite(d *corpus.Document) string {
 	return ""
 }
 
-// inDomain adds what a document has as one of a domain.
+// inDomain adds the navigation and the lists for a document of a domain.
 func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 	first := d == d.Domain.First
 	v.Side = s.domainSide(d.Domain, url, !first)
@@ -124,7 +121,7 @@ func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 	}
 }
 
-// sizeOf says how much a document has.
+// sizeOf describes the size of a document, such as "5 sections, 12 checks".
 func (s *builder) sizeOf(d *corpus.Document) string {
 	sections := 0
 	for _, sec := range d.Sections {
@@ -139,8 +136,7 @@ func (s *builder) sizeOf(d *corpus.Document) string {
 	return out
 }
 
-// header shows the derivation of a document as two rows: the rules that it applies,
-// and what else to see.
+// header fills in the "Applies" and "See also" rows from the derivation header.
 func (s *builder) header(v *documentPage, d *corpus.Document, url string) {
 	if d.Header == nil {
 		return
@@ -164,15 +160,14 @@ func (s *builder) header(v *documentPage, d *corpus.Document, url string) {
 	}
 }
 
-// articleOf is the text of a document without its title, which the page shows above it.
+// articleOf renders a document without its title.
 func (s *builder) articleOf(d *corpus.Document, url string) template.HTML {
 	r := s.newRenderer(d, url, true)
 	r.untitled = true
 	return template.HTML(r.whole()) // escaped by the renderer
 }
 
-// headingOf is the title of a document as its page shows it. Documents of a domain have
-// their short name, all others what is written.
+// headingOf renders the title of a document. Overviews and derived documents use their short name.
 func (s *builder) headingOf(d *corpus.Document, url string) template.HTML {
 	title, untitled := titleOf(d)
 	short := isOverview(d) || strings.HasSuffix(d.Title, derivedTitle)
@@ -187,11 +182,10 @@ func (s *builder) headingOf(d *corpus.Document, url string) template.HTML {
 	return template.HTML(r.out.String()) // escaped by the renderer
 }
 
-// derivedTitle ends the title of each document that derives from principles.
+// derivedTitle is the suffix of a derived document's title.
 const derivedTitle = " — Derived Rules"
 
-// findingsWithin are the findings that begin in a part of a document, as a page
-// shows them that names the document so.
+// findingsWithin returns the findings that start in a part of a document. in is the path to show, or "".
 func (s *builder) findingsWithin(d *corpus.Document, part source.Span, in string) []finding {
 	var out []finding
 	for _, f := range s.findings[d.Path] {
@@ -202,8 +196,7 @@ func (s *builder) findingsWithin(d *corpus.Document, part source.Span, in string
 	return out
 }
 
-// findingsOf are those of what a document says of a principle or core where it
-// defines it, for the page of its own: its section, and its row in the trace table.
+// findingsOf returns the findings in the section and the trace row of a principle or core principle.
 func (s *builder) findingsOf(d *corpus.Document, def *parse.Definition, row *corpus.TraceRow) []finding {
 	section := source.Span{Start: def.Section.Span.Start, End: max(def.Statement.End, def.Section.Span.End+1) - 1}
 	out := s.findingsWithin(d, section, d.Path)
@@ -220,8 +213,7 @@ func documentTitle(d *corpus.Document) string {
 	return brief(d.Title)
 }
 
-// shortTitle is the part of a document's title before the dash, or all of it
-// for first principles.
+// shortTitle returns the part of a title before the dash. For first principles, it returns the part after it.
 func shortTitle(d *corpus.Document) string {
 	title, rest, ok := strings.Cut(documentTitle(d), " — ")
 	if ok && d.Kind == corpus.KindFirstPrinciples {
@@ -230,8 +222,7 @@ func shortTitle(d *corpus.Document) string {
 	return title
 }
 
-// nameIn is the short title of a document as a page of its domain calls it: "Errors",
-// not "Errors in Go".
+// nameIn returns the title of a document within its domain: "Errors", not "Errors in Go".
 func nameIn(d *corpus.Document) string {
 	if d.Domain == nil {
 		return shortTitle(d)
@@ -239,13 +230,13 @@ func nameIn(d *corpus.Document) string {
 	return strings.TrimSuffix(shortTitle(d), " in "+domainTitle(d.Domain))
 }
 
-// domainTitle is the name of a domain as its first-principles document gives it.
+// domainTitle returns the name of a domain, taken from the title of its overview.
 func domainTitle(d *corpus.Domain) string {
 	title, _, _ := strings.Cut(brief(d.First.Title), " — ")
 	return cmp.Or(title, d.Name)
 }
 
-// contents are the headings below the title of a document: those of the second level.
+// contents lists the second-level headings of a document.
 func (s *builder) contents(d *corpus.Document) []row {
 	var out []row
 	levels := s.outline(d).levels
@@ -260,7 +251,7 @@ func (s *builder) contents(d *corpus.Document) []row {
 	return out
 }
 
-// linkedFrom are the documents that link to a document.
+// linkedFrom returns the documents that link to a document.
 func (s *builder) linkedFrom(d *corpus.Document, url string) []row {
 	var out []row
 	seen := map[*corpus.Document]bool{d: true}
@@ -273,8 +264,7 @@ func (s *builder) linkedFrom(d *corpus.Document, url string) []row {
 	return out
 }
 
-// part renders the blocks of a document that lie within a span, for another
-// page: its headings are below that page's own, and have no ids.
+// part renders the blocks in a span for another page. Headings start at level 2 and have no ids.
 func (s *builder) part(d *corpus.Document, span source.Span, page string) template.HTML {
 	r := s.newRenderer(d, page, false)
 	for _, sec := range d.Sections {
@@ -292,7 +282,7 @@ func (s *builder) part(d *corpus.Document, span source.Span, page string) templa
 	return template.HTML(r.out.String())
 }
 
-// firstLeaf is the first block below n that has a place of its own.
+// firstLeaf returns the first block in n that has a source position.
 func firstLeaf(n ast.Node) ast.Node {
 	for n.Type() == ast.TypeBlock && (n.Lines() == nil || n.Lines().Len() == 0) && n.FirstChild() != nil && n.FirstChild().Type() == ast.TypeBlock {
 		n = n.FirstChild()

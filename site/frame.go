@@ -18,18 +18,18 @@ import (
 // shows.
 type row struct {
 	Text, URL string
-	// Number and Count stand before and after the text, Below under it.
+	// Number appears before the text, Count after it, and Below under it.
 	Number, Count, Below string
-	// Reason is why the entry is there, Class how it counts.
+	// Reason explains why the entry is listed. Class is a CSS class.
 	Reason, Class string
 	Strip         strip
-	// Card is what a reader sees on hover: see [builder.card].
+	// Card has the attributes for the hover card; see [plan.card].
 	Card    template.HTMLAttr
 	Current bool
 }
 
-// links are entries as links, each within HTML. Every page has some dozen, and a template
-// that called a function for each of them, or escaped their parts, took a fifth of a build.
+// links renders each row as a link between two pieces of HTML. Every page has dozens of links, and rendering
+// them in a template took a fifth of the build time.
 func links(before string, rows []row, after string) template.HTML {
 	var b strings.Builder
 	b.Grow(96 * len(rows))
@@ -41,7 +41,7 @@ func links(before string, rows []row, after string) template.HTML {
 	return template.HTML(b.String()) // escaped by writeLink
 }
 
-// textLinks are like links, but look like the links in a text, and have HTML between them.
+// textLinks renders rows as inline links with a separator.
 func textLinks(rows []row, between string) template.HTML {
 	var b strings.Builder
 	for i, r := range rows {
@@ -53,7 +53,7 @@ func textLinks(rows []row, between string) template.HTML {
 	return template.HTML(b.String()) // escaped by writeLink
 }
 
-// bare are entries without what stands beside their text.
+// bare returns rows without their numbers, counts, and strips.
 func bare(rows []row) []row {
 	out := make([]row, len(rows))
 	for i, r := range rows {
@@ -62,7 +62,7 @@ func bare(rows []row) []row {
 	return out
 }
 
-// entries are the links to the pages of a side, with the contents of the current one.
+// entries renders the links of a sidebar, with a table of contents under the current page.
 func entries(rows, contents []row) template.HTML {
 	var b strings.Builder
 	for _, r := range rows {
@@ -99,9 +99,9 @@ func (r row) writeLink(b *strings.Builder) {
 
 // A frame is everything around the text of a page. The data of each page embeds one.
 type frame struct {
-	// Template is the name of the page's template, Kind the class of its body.
+	// Template is the name of the page's template. Kind determines the class of its body.
 	Template, Kind string
-	// Title is for the browser, Name the heading of the page.
+	// Title appears in the browser tab. Name is the heading of the page.
 	Title, Name, Description string
 	// Lead is the sentence below the heading, and the default description.
 	Lead string
@@ -111,8 +111,7 @@ type frame struct {
 	Scripts           []string
 
 	Crumbs []row
-	// Twin is the page as Markdown, Print the page of its domain for paper,
-	// Checklist what a review asks about it; "" if there is none.
+	// These optional links lead to the Markdown version, the print version, and the review checklist.
 	Twin, Print, Checklist string
 	Side                   *side
 	Contents               []row
@@ -120,7 +119,7 @@ type frame struct {
 	Previous, Next         row
 }
 
-// A side is the navigation beside a page.
+// A side is the sidebar of a page.
 type side struct {
 	Title string
 	Up    *row
@@ -131,17 +130,16 @@ type side struct {
 // A view is the data of a page.
 type view interface{ Frame() *frame }
 
-// Frame is for the templates of the frame, which find its fields faster than embedded ones.
+// Frame returns the frame itself, because templates look up direct fields faster than embedded ones.
 func (f *frame) Frame() *frame { return f }
 
-// policy allows a page what the site itself needs, and nothing else. The script that
-// draws diagrams needs styles within the drawings.
+// The content security policies allow only the site's own files. Diagrams also need inline styles.
 const (
 	policy        = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self'; media-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'self'"
 	diagramPolicy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; img-src 'self'; media-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'self'"
 )
 
-// hold says that the page has a text, which may have diagrams in it.
+// hold returns text unchanged, and relaxes the page's policy if the text contains a diagram.
 func (f *frame) hold(text template.HTML) template.HTML {
 	if strings.Contains(string(text), `<figure class="code diagram"`) {
 		f.Policy = diagramPolicy
@@ -149,7 +147,7 @@ func (f *frame) hold(text template.HTML) template.HTML {
 	return text
 }
 
-// The sections of the site, as the bar names them.
+// The entries of the top bar.
 const (
 	inDomains      = "Domains"
 	inAntiPatterns = "Anti-patterns"
@@ -158,7 +156,7 @@ const (
 	inChanges      = "Changes"
 )
 
-// frame is the frame of a page. section is its entry of the bar, or "".
+// frame returns the frame of a page. section is the current entry of the top bar, or "".
 func (s *builder) frame(url, name, title, section string) *frame {
 	return &frame{
 		Template: name, Kind: name, Title: title, Name: title, Canonical: s.canonical(url), Policy: policy,
@@ -211,7 +209,7 @@ func (s *builder) placeholder() string {
 	return "A symptom, a rule, or an id"
 }
 
-// bar is the places that a reader goes to from anywhere.
+// bar returns the links of the top bar.
 func (s *builder) bar(root, section string) []row {
 	return siteLinks(root, section, []siteLink{
 		{inDomains, s.index.Domains}, {inAntiPatterns, s.index.AntiPatterns}, {inReview, s.index.Checklists}, {inMatrix, s.matrixURL()}, {inChanges, s.changesURL()},
@@ -219,7 +217,7 @@ func (s *builder) bar(root, section string) []row {
 	})
 }
 
-// docsURL is the start page of the docs folder next to the principles, or "".
+// docsURL returns the start page of the docs folder next to the principles, or "".
 func (s *builder) docsURL() string {
 	if d := s.corpus.Document("docs/README.md"); d != nil && !s.plain() {
 		return s.documentURL(d)
@@ -227,7 +225,7 @@ func (s *builder) docsURL() string {
 	return ""
 }
 
-// foot lists the pages that the bar has no room for.
+// foot returns the links of the footer.
 func (s *builder) foot(root string) []row {
 	return siteLinks(root, "", []siteLink{
 		{"Index from A to Z", corpus.AlphabetPage}, {"Violations", s.index.Violations}, {"Examples", s.index.Examples}, {"Comparisons", s.index.Comparisons},
@@ -247,8 +245,7 @@ func siteLinks(root, current string, all []siteLink) (out []row) {
 	return out
 }
 
-// mostListed is the most entries of a list that many pages have. With longer ones, the
-// size of the site would grow with the square of that of the corpus.
+// mostListed limits lists that appear on many pages. Without it, the site would grow quadratically.
 const mostListed = 100
 
 // nearby returns the part of a long list around the current entry.
@@ -260,8 +257,7 @@ func nearby[T any](list []T, current func(T) bool) []T {
 	return list[start : start+mostListed]
 }
 
-// menu lists all domains, or the folders of a tree without any, for pages that are
-// as deep as root tells. It is the same on each of them.
+// menu lists all domains, or the folders if there are no domains. Each link starts with root.
 func (s *builder) menu(root string) []homeGroup {
 	groups := []homeGroup{{Title: "Domains"}, {Title: "Languages"}, {Title: "Documents"}}
 	for _, d := range byName(s.corpus.Domains) {
@@ -283,8 +279,7 @@ func (s *builder) menu(root string) []homeGroup {
 	return slices.DeleteFunc(groups, func(g homeGroup) bool { return len(g.Rows) == 0 })
 }
 
-// folders are the top folders of a tree without domains, each with its first
-// document, and the documents beside them.
+// folders lists the top-level folders and documents.
 func (s *builder) folders(root string) []row {
 	var out []row
 	seen := map[string]bool{}
@@ -300,8 +295,7 @@ func (s *builder) folders(root string) []row {
 	return out
 }
 
-// firstIn is the document that introduces a folder: its index or readme, or else its
-// first.
+// firstIn returns the index or README of a folder, or else its first document.
 func (s *plan) firstIn(folder string) *corpus.Document {
 	var first *corpus.Document
 	for _, d := range s.corpus.Documents {
@@ -324,7 +318,7 @@ func introduces(d *corpus.Document) bool {
 	return name == "index" || name == "readme"
 }
 
-// folderTitle is the name of a folder in words.
+// folderTitle turns a folder name into a title.
 func folderTitle(folder string) string {
 	if folder == "" {
 		return ""
@@ -340,7 +334,7 @@ func upperFirst(text string) string {
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// domainSide is the navigation of a page within a domain.
+// domainSide returns the sidebar for a page of a domain.
 func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 	out := &side{Title: domainTitle(d)}
 	if s.index.Domains != "" {
@@ -358,7 +352,7 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 	return out
 }
 
-// folderSide is the navigation of a page of no domain: the documents beside it.
+// folderSide returns the sidebar for a page outside of domains. It lists the documents in the same folder.
 func (s *builder) folderSide(current *corpus.Document, url string) *side {
 	folder := path.Dir(url)
 	out := &side{Title: "Documents"}
@@ -385,7 +379,7 @@ func (s *builder) render(v view, w io.Writer) error {
 	return templates().ExecuteTemplate(w, f.Template, v)
 }
 
-// numeral is a number as text, "" for none.
+// numeral formats a number, or returns "" for zero.
 func numeral(n int) string {
 	if n == 0 {
 		return ""

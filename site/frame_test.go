@@ -10,8 +10,8 @@ import (
 	"atelier/internal/corpus"
 )
 
-// TestLongLists holds that the pages of a large folder list only a part of it, around
-// their own entry: else 2,000 small documents make a site of 700 MB.
+// TestLongLists checks that pages in a large folder list only nearby entries. Otherwise, 2,000 small documents
+// would produce 700 MB.
 func TestLongLists(t *testing.T) {
 	fsys := fstest.MapFS{}
 	for i := range 4 * mostListed {
@@ -39,8 +39,8 @@ func TestLongLists(t *testing.T) {
 	}
 }
 
-// TestLongTitles holds that a long title is not repeated whole by everything that names
-// it: a page of 6,000 references to a title of 500 KB would have 3 GB.
+// TestLongTitles checks that references shorten a long title. Otherwise, 6,000 references to a 500 KB title
+// would produce 3 GB.
 func TestLongTitles(t *testing.T) {
 	long := strings.Repeat("word ", 20000)
 	text := "-- domains/a/first-principles.md --\n# " + long + " — First Principles\n\n### P1. " + long + "\n\nText.\n\n| P-rule | Core | Why |\n|---|---|---|\n| P1 | C1 | " + long + " |\n" +
@@ -60,8 +60,8 @@ func TestLongTitles(t *testing.T) {
 	}
 }
 
-// TestDivided follows all links of a corpus with so many domains that pages with something of
-// each are divided.
+// TestDivided follows all links in a corpus that is large enough for its collection pages to be split by
+// domain.
 func TestDivided(t *testing.T) {
 	register, text := "-- PERSONAS.md --\n# P\n\n| Anti-pattern | Breaches | Summary |\n|---|---|---|\n", ""
 	for i := range 51 {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestCoverageGaps looks for what no document covers on the coverage page.
+// TestCoverageGaps checks that the coverage page lists the gaps.
 func TestCoverageGaps(t *testing.T) {
 	const row = "| `other-endless-wait` | other P1 | sample P2 | `domains/other/waits.md` | A wait without an end |\n"
 	changed := strings.NewReplacer("## Which Timer (P1, D-001)", "## Which Timer (D-001)", row, row+strings.Replace(row, "endless", "lonely", 1)).Replace(large)

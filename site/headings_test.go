@@ -8,7 +8,7 @@ import (
 	"golang.org/x/net/html"
 )
 
-// headings are the headings of a page, as "2 Title".
+// headings returns the headings of a page, such as "2 Title".
 func headings(page *html.Node) []string {
 	var out []string
 	for n := range page.Descendants() {
@@ -52,8 +52,7 @@ By key.
 No heading stands here.
 `
 
-// TestHeadingLevels holds that no page skips a level of headings, whatever its
-// document does, and that every page has a heading of the first level.
+// TestHeadingLevels checks that every page has a level 1 heading and never skips a level.
 func TestHeadingLevels(t *testing.T) {
 	files := build(t, archive(skipping))
 	for name, want := range map[string]string{
@@ -86,7 +85,7 @@ func TestHeadingLevels(t *testing.T) {
 	}
 }
 
-// TestOwnIDs holds that no heading or tag of a document takes an id of the page.
+// TestOwnIDs checks that documents can't use the site's own ids.
 func TestOwnIDs(t *testing.T) {
 	const text = "# T\n\n## A main\n\n## A nav\n\n## A note 1\n\n## A note ref 1 0\n\n## A preview\n\nText[^1].\n\n<a id=\"A-main\"></a>\n\n[^1]: A note.\n"
 	page := pageOf(t, build(t, archive("-- domains/a/first-principles.md --\n"+text)), "domains/a/first-principles.html")

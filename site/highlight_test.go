@@ -38,7 +38,7 @@ func TestHighlight(t *testing.T) {
 	}
 }
 
-// TestHighlightKeepsText checks that highlighting only adds tags, in code that no language allows.
+// TestHighlightKeepsText checks that highlighting only adds tags, even in invalid code.
 func TestHighlightKeepsText(t *testing.T) {
 	tag := regexp.MustCompile(`<[^>]*>`)
 	for name := range languages() {

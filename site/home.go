@@ -13,7 +13,7 @@ import (
 	"atelier/internal/source"
 )
 
-// homePage is the front page: what the site is, a search, and the ways in.
+// homePage introduces the site, and has a search box and links to the main pages.
 type homePage struct {
 	*frame
 	Headline string
@@ -25,13 +25,13 @@ type homePage struct {
 	Cores     []coreShare
 	Text      template.HTML
 	Groups    []homeGroup
-	Review    string // the address of the page for reviewers
+	Review    string // the URL of the review page
 	Questions []row
 	Changes   string
 	Lately    []changed
 }
 
-// A chain is one rule with its reason, what breaks it, and what keeps it.
+// A chain shows one rule with its reason, an anti-pattern that breaks it, and a section that applies it.
 type chain struct {
 	Core, Rule, Broken, Kept row
 	Reason, Name, Effect, In string
@@ -40,7 +40,7 @@ type chain struct {
 
 type coreShare struct {
 	ID, Title, URL, Rules string
-	Share                 int // in percent of all rules
+	Share                 int // as a percentage of all rules
 }
 
 type homeGroup struct {
@@ -51,13 +51,13 @@ type homeGroup struct {
 	Rows   []row
 }
 
-// A changed is a document with the day of its last change.
+// A is a document with the date of its last change.
 type changed struct {
 	row
 	Date, Day string
 }
 
-// mostDomains is the most domains that the home page lists.
+// mostDomains is the maximum number of domains on the home page.
 const mostDomains = 40
 
 func (s *builder) home() view {
@@ -88,8 +88,7 @@ func (s *builder) home() view {
 	return p
 }
 
-// homeText shows the index or readme of the corpus: its title as the headline, its
-// text below.
+// homeText puts the index or README on the home page, and uses its title as the headline.
 func (s *builder) homeText(p *homePage, d *corpus.Document) {
 	p.Headline, p.Description = documentTitle(d), describeDocument(d)
 	p.Title = p.Headline
@@ -98,11 +97,10 @@ func (s *builder) homeText(p *homePage, d *corpus.Document) {
 	p.Twin = relative(corpus.HomePage, corpus.MarkdownTwin(corpus.HomePage), "")
 }
 
-// plain reports whether the corpus is a tree of other Markdown: it has no
-// principles at all.
+// plain reports whether the corpus is plain Markdown without principles.
 func (s *plan) plain() bool { return len(s.corpus.Domains) == 0 && s.corpus.Core == nil }
 
-// ownTitle is the name of a site that is given none.
+// ownTitle returns the default title of the site.
 func (s *plan) ownTitle() string {
 	switch d := s.homeDocument(); {
 	case !s.plain():
@@ -113,7 +111,7 @@ func (s *plan) ownTitle() string {
 	return "Documents"
 }
 
-// homeDocument is the document with which the home page begins, or nil.
+// homeDocument returns the document that the home page shows, or nil.
 func (s *plan) homeDocument() *corpus.Document {
 	for _, d := range s.corpus.Documents {
 		if s.documentURL(d) == corpus.HomePage {
@@ -123,7 +121,7 @@ func (s *plan) homeDocument() *corpus.Document {
 	return nil
 }
 
-// homeChain shows the rule that most sections explain and an anti-pattern breaks.
+// homeChain picks the rule with the most sections among the rules that an anti-pattern breaks.
 func (s *builder) homeChain() *chain {
 	var best *corpus.Principle
 	var broken *corpus.AntiPattern
@@ -174,7 +172,7 @@ func article(text string) string {
 	return "a " + text
 }
 
-// firstClause is the start of a sentence, up to its first semicolon or full stop.
+// firstClause returns the text before the first semicolon or period.
 func firstClause(text string) string {
 	if i := strings.IndexAny(text, ";."); i > 0 {
 		return text[:i]
@@ -182,8 +180,8 @@ func firstClause(text string) string {
 	return text
 }
 
-// homeExamples are searches that find something: names of anti-patterns of several
-// domains that many documents name, and the id of the rule in the chain.
+// homeExamples returns example queries: the most cited anti-patterns of different domains, and the chain's
+// rule.
 func (s *builder) homeExamples(c *chain) []row {
 	patterns := slices.DeleteFunc(slices.Clone(s.corpus.AntiPatterns), func(a *corpus.AntiPattern) bool { return a.Domain == nil })
 	slices.SortStableFunc(patterns, func(a, b *corpus.AntiPattern) int {
@@ -218,7 +216,7 @@ func (s *builder) homeCores(p *homePage) {
 	}
 }
 
-// numberWord is a small number in words.
+// numberWord spells out a small number.
 func numberWord(n int) string {
 	words := []string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"}
 	if n < len(words) {
@@ -227,7 +225,7 @@ func numberWord(n int) string {
 	return fmt.Sprint(n)
 }
 
-// homeDomains are the domains, and the languages apart, each with its documents.
+// homeDomains lists domains and languages in separate groups.
 func (s *builder) homeDomains(rules int) []homeGroup {
 	domains := homeGroup{ID: "A-domains", Title: "Domains", Class: "cols-3"}
 	if matrix := s.matrixURL(); matrix != "" {
@@ -255,7 +253,7 @@ func (s *builder) domainGroups(domains homeGroup, all []*corpus.Domain, url stri
 	return slices.DeleteFunc([]homeGroup{domains, languages}, func(g homeGroup) bool { return len(g.Rows) == 0 })
 }
 
-// largestDomains are the domains by name; of very many, those with the most documents.
+// largestDomains returns the domains with the most documents, sorted by name.
 func (s *plan) largestDomains() []*corpus.Domain {
 	out := slices.Clone(s.corpus.Domains)
 	slices.SortStableFunc(out, func(a, b *corpus.Domain) int { return cmp.Compare(len(b.Documents), len(a.Documents)) })
@@ -268,7 +266,7 @@ func byName(domains []*corpus.Domain) []*corpus.Domain {
 	})
 }
 
-// domainRow is a domain with the names of its documents.
+// domainRow links to a domain and names its documents.
 func (s *builder) domainRow(d *corpus.Domain, url string) row {
 	var names []string
 	for _, doc := range d.Documents {
@@ -280,8 +278,7 @@ func (s *builder) domainRow(d *corpus.Domain, url string) row {
 	return row{Text: domainTitle(d), URL: s.documentLink(url, d.First), Below: below, Strip: s.domainStrip(d)}
 }
 
-// homeQuestions are what reviewers ask first, from the table of personas if a page has
-// one. Each leads to the page for reviewers.
+// homeQuestions returns the first questions from a table of personas. Each question links to the review page.
 func (s *builder) homeQuestions(url string) []row {
 	var out []row
 	for _, d := range s.corpus.Documents {
@@ -312,8 +309,7 @@ func (s *builder) homeQuestions(url string) []row {
 	return out
 }
 
-// reviewedBy are the domains that a cell refers to, by title, and their lists on the page
-// for reviewers.
+// reviewedBy returns the titles and checklist ids of the domains that a cell refers to.
 func (s *builder) reviewedBy(d *corpus.Document, cell *parse.Block) (names, lists []string) {
 	for _, m := range cell.Mentions {
 		if ref := d.Reference(m); ref != nil && ref.Target != nil && isOverview(ref.Target) {
@@ -324,7 +320,7 @@ func (s *builder) reviewedBy(d *corpus.Document, cell *parse.Block) (names, list
 	return names, lists
 }
 
-// lately are the documents that changed last.
+// lately returns the most recently changed documents.
 func (s *builder) lately(url string, most int) []changed {
 	documents := slices.DeleteFunc(slices.Clone(s.corpus.Documents), func(d *corpus.Document) bool {
 		_, known := s.options.Changes[d.Path]

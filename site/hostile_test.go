@@ -9,8 +9,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// hostileNames is a corpus of which the names and ids are made to meet others, and to
-// end attributes and addresses.
+// hostileNames is a corpus whose names and ids collide, and try to break out of attributes and URLs.
 const hostileNames = small + `
 -- domains/a-b/first-principles.md --
 # A-B"><img src=x onerror=alert(1)> — First Principles
@@ -64,8 +63,7 @@ Every wait ends.
 | D-001 | One |
 `
 
-// TestHostileNames holds that every id is on a page once, every link leads to something,
-// and no name becomes HTML or a path.
+// TestHostileNames checks that ids are unique, links work, and no name is interpreted as HTML or a path.
 func TestHostileNames(t *testing.T) {
 	files := build(t, archive(hostileNames))
 	crawl(t, files, "")
@@ -82,8 +80,7 @@ func TestHostileNames(t *testing.T) {
 	}
 }
 
-// TestSearchOfFileNames holds that the search has the page of a file whose name has line
-// ends or ends an address.
+// TestSearchOfFileNames checks that the search finds files with newlines or URL delimiters in their names.
 func TestSearchOfFileNames(t *testing.T) {
 	fsys := fstest.MapFS{
 		"a\nb.html\tc.md": {Data: []byte("# One\n")},

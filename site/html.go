@@ -11,8 +11,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// rawHTML writes the HTML of a node: the tags that parse has found sound, with the
-// attributes that are safe, and all text.
+// rawHTML writes the text of a node, and the tags that the parser accepted with their safe attributes.
 func (r *renderer) rawHTML(n ast.Node) {
 	for _, p := range r.doc.HTML(n) {
 		if p.Tag == nil {
@@ -27,7 +26,7 @@ func (r *renderer) rawHTML(n ast.Node) {
 	}
 }
 
-// leavesOut reports whether a block is to be shown within a line of another page.
+// leavesOut reports whether to omit a block tag because only inline content is allowed here.
 func (r *renderer) leavesOut(t *parse.RawHTML) bool {
 	return r.inLine && t.IsBlock() && t.Tag != "br"
 }
@@ -72,7 +71,7 @@ func (r *renderer) startTag(t *parse.RawHTML) {
 	}
 }
 
-// newElement is what a tag is on the page, with the attributes of its own.
+// newElement returns the output element for a tag, and its tag-specific attributes.
 func (r *renderer) newElement(t *parse.RawHTML) (e element, attributes string) {
 	e = element{tag: t.Tag, name: t.Tag}
 	switch t.Tag {
@@ -106,15 +105,15 @@ func (r *renderer) htmlImage(t *parse.RawHTML) {
 	r.picture(href, class, strings.TrimSpace(t.Attributes["alt"]), attr("title", t.Attributes["title"])+numeric(t, "width")+numeric(t, "height"))
 }
 
-// An element is one of the source that is open on the page.
+// An element is a raw HTML element that isn't closed yet.
 type element struct {
 	tag, name string // in the source, and on the page
 	href      string // of a link
 	start     int    // where its text starts on the page
 }
 
-// nameLink gives a link its address as text if it has none on the page. Its text was an image
-// of another host.
+// nameLink uses a link's URL as its text if the link is empty, for example because it had only an external
+// image.
 func (r *renderer) nameLink(href string, start int) {
 	if strings.TrimSpace(r.out.String()[start:]) == "" {
 		_, name, found := strings.Cut(href, "://")
@@ -129,7 +128,7 @@ var alignable = map[string]bool{"p": true, "div": true, "td": true, "th": true, 
 
 var number = regexp.MustCompile(`^[0-9]{1,4}%?$`)
 
-// numeric is an attribute if it is a number.
+// numeric returns an attribute if its value is a number, or else "".
 func numeric(t *parse.RawHTML, key string) string {
 	value := strings.TrimSuffix(strings.TrimSpace(t.Attributes[key]), "px")
 	if !number.MatchString(value) {
@@ -138,7 +137,7 @@ func numeric(t *parse.RawHTML, key string) string {
 	return attr(key, value)
 }
 
-// attr is an attribute of a tag, "" without a value.
+// attr formats an attribute, or returns "" if the value is empty.
 func attr(key, value string) string {
 	if value == "" {
 		return ""
@@ -146,22 +145,22 @@ func attr(key, value string) string {
 	return ` ` + key + `="` + html.EscapeString(value) + `"`
 }
 
-// anchors are ids that no tag of the page carries.
+// anchors writes an empty span for each id.
 func (r *renderer) anchors(ids []string) {
 	for _, id := range ids {
 		r.out.WriteString("<span" + attr("id", id) + "></span>")
 	}
 }
 
-// endBefore ends the elements that a tag ends which follows in them.
+// endBefore closes the elements that the next tag closes implicitly.
 func (r *renderer) endBefore(next string) {
 	for len(r.elements) > r.outer && parse.EndsBefore(r.elements[len(r.elements)-1].tag, next) {
 		r.endElements(len(r.elements) - 1)
 	}
 }
 
-// endTag ends an element and those in it. One that is ended already, or that began
-// outside of the part of the page at hand, has no end tag here.
+// endTag closes an element and its children, unless it is already closed or started outside the current
+// container.
 func (r *renderer) endTag(tag string) {
 	for i := len(r.elements) - 1; i >= r.outer; i-- {
 		if r.elements[i].tag == tag {
@@ -171,7 +170,7 @@ func (r *renderer) endTag(tag string) {
 	}
 }
 
-// endElements ends all open elements but the first n.
+// endElements closes all open elements except the first n.
 func (r *renderer) endElements(n int) {
 	for i := len(r.elements) - 1; i >= n; i-- {
 		e := r.elements[i]
@@ -187,8 +186,7 @@ func (r *renderer) endElements(n int) {
 	r.elements = r.elements[:n]
 }
 
-// contain writes what stands in one element of the page, and ends the raw HTML that
-// is left open in it.
+// contain calls write, and then closes any raw HTML that write left open.
 func (r *renderer) contain(write func()) {
 	outer := r.outer
 	r.outer = len(r.elements)
@@ -197,8 +195,7 @@ func (r *renderer) contain(write func()) {
 	r.outer = outer
 }
 
-// hasBlocks reports whether raw HTML in a paragraph is shown that no paragraph of HTML
-// can have in it, such as a list.
+// hasBlocks reports whether a paragraph has raw HTML that isn't allowed inside <p>, such as a list.
 func (r *renderer) hasBlocks(paragraph ast.Node) bool {
 	if len(r.doc.RawHTML) == 0 {
 		return false

@@ -14,7 +14,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// treeOf is the site of a tree of any Markdown.
+// treeOf builds the site of a plain Markdown tree.
 func treeOf(t *testing.T, fsys fstest.MapFS) []File {
 	t.Helper()
 	cfg := config.Default()
@@ -26,7 +26,7 @@ func treeOf(t *testing.T, fsys fstest.MapFS) []File {
 	return buildOptions(t, c, fsys, Options{})
 }
 
-// body is the text of a page below its title.
+// body returns the text of a page below its title.
 func body(t *testing.T, text string) string {
 	t.Helper()
 	files := treeOf(t, fstest.MapFS{
@@ -39,7 +39,7 @@ func body(t *testing.T, text string) string {
 	return strings.TrimSpace(article)
 }
 
-// TestRawHTML holds that a page shows what GitHub shows of raw HTML, and nothing that runs.
+// TestRawHTML checks that pages show the same raw HTML as GitHub, and nothing executable.
 func TestRawHTML(t *testing.T) {
 	const external = `class="external" rel="noopener" `
 	for text, want := range map[string]string{
@@ -72,7 +72,7 @@ func TestRawHTML(t *testing.T) {
 	}
 }
 
-// TestBareAddresses holds which text is a link without marks, by GitHub's rules.
+// TestBareAddresses checks that bare URLs become links according to GitHub's rules.
 func TestBareAddresses(t *testing.T) {
 	for text, want := range map[string]string{
 		"See https://go.dev/ref/spec#Iota and www.example.org today.":         "https://go.dev/ref/spec#Iota http://www.example.org",
@@ -95,7 +95,7 @@ func TestBareAddresses(t *testing.T) {
 	}
 }
 
-// TestHostileHTML holds that no text in a document breaks the page around it, runs
+// TestHostileHTML checks that no text in a document breaks the page around it, runs
 // anything, or is lost.
 func TestHostileHTML(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
@@ -154,7 +154,7 @@ func TestHostileHTML(t *testing.T) {
 	}
 }
 
-// TestFrontMatterTitle holds that the title in the front matter names the page everywhere.
+// TestFrontMatterTitle checks that the title from the front matter is used everywhere.
 func TestFrontMatterTitle(t *testing.T) {
 	files := treeOf(t, fstest.MapFS{
 		"wiki/iota.md":  {Data: []byte("---\ntitle: Iota\n---\n\n## Summary\n\nText of [hugo](hugo.md).\n")},

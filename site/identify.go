@@ -17,7 +17,7 @@ type definition struct {
 	title       int
 }
 
-// identified are the ids of a document beside those of its headings.
+// identified has the ids that the site adds to a document's rows and headings.
 type identified struct {
 	rows     map[int]string // of rows that other pages link to, by offset
 	sections map[source.Span]definition
@@ -26,7 +26,7 @@ type identified struct {
 func (s *plan) newIdentified(d *corpus.Document) *identified {
 	out := &identified{map[int]string{}, map[source.Span]definition{}}
 	given := map[string]bool{}
-	free := func(id string) bool { // the first that asks for an id has it
+	free := func(id string) bool { // the first use of an id wins
 		_, taken := d.Anchors.Lookup(id)
 		taken = taken || given[id]
 		given[id] = true
@@ -88,7 +88,7 @@ func (s *plan) newIdentified(d *corpus.Document) *identified {
 	return out
 }
 
-// rowID is the id of the row of a document that starts at an offset, or "".
+// rowID returns the id of the row that starts at an offset, or "".
 func (s *builder) rowID(d *corpus.Document, start int) string {
 	if d == nil {
 		return ""

@@ -27,7 +27,7 @@ func TestIncremental(t *testing.T) {
 	if testing.Short() {
 		steps = 25
 	}
-	for seed := range uint64(1) { // more of them for a change of the loader
+	for seed := range uint64(1) { // increase this when you change the loader
 		t.Run(fmt.Sprintf("seed %d", seed), func(t *testing.T) {
 			e := newEdited(seed)
 			var loader corpus.Loader
@@ -56,7 +56,7 @@ func TestIncremental(t *testing.T) {
 type edited struct {
 	random        *rand.Rand
 	fsys          fstest.MapFS
-	clock         int64 // of the file system, in s
+	clock         int64 // the file system's clock, in seconds
 	inodes        uint64
 	last          string // what was written last
 	failed        bool
@@ -90,7 +90,7 @@ func (e *edited) write(name, content string) {
 	e.fsys[name] = &fstest.MapFile{Data: []byte(content), Sys: &syscall.Stat_t{Ino: inode, Size: int64(len(content)), Ctim: syscall.Timespec{Sec: e.clock}}}
 }
 
-// pick is a file that keep wants, or "".
+// pick returns a file that keep accepts, or "".
 func (e *edited) pick(keep func(name string) bool) string {
 	var names []string
 	for _, name := range slices.Sorted(maps.Keys(e.fsys)) {
@@ -110,7 +110,7 @@ func isDerived(name string) bool {
 	return isDocument(name) && strings.HasPrefix(name, "domains/") && !isFirst(name)
 }
 
-// edit makes one edit and says which.
+// edit makes one edit and returns its name.
 func (e *edited) edit() string {
 	e.clock += []int64{0, 0, 0, 1, 3, 60}[e.random.IntN(6)]
 	mark := fmt.Sprintf("%c%c", 'a'+rune(e.random.IntN(26)), 'a'+rune(e.random.IntN(26)))
@@ -121,10 +121,10 @@ func (e *edited) edit() string {
 		e.write(name, by(string(e.fsys[name].Data)))
 		return what + " " + name
 	}
-	swap := func(s string) string { return strings.Replace(s, "bound", "bou"+mark, 1) } // as long as before
+	swap := func(s string) string { return strings.Replace(s, "bound", "bou"+mark, 1) } // keeps the length
 	kind := e.random.IntN(20)
 	if e.failed && e.random.IntN(2) == 0 {
-		kind = 11 // people mend first what shows nothing but an error
+		kind = 11 // people fix fatal errors first
 	}
 	switch kind {
 	case 0, 1, 2:
@@ -132,8 +132,7 @@ func (e *edited) edit() string {
 	case 3:
 		return change("swap", e.pick(isDocument), swap)
 	case 16, 17:
-		// What was written last, in place and in the same tick: nothing but the
-		// content tells.
+		// Overwrite the last file in place within the same tick, so that only its content differs.
 		file := e.fsys[e.last]
 		if file == nil || !isDocument(e.last) {
 			return "nothing"
@@ -165,7 +164,7 @@ func (e *edited) edit() string {
 			return "nothing"
 		}
 		to := path.Join(path.Dir(name), mark+".md")
-		e.fsys[to] = e.fsys[name] // a move keeps the inode and the time of its content
+		e.fsys[to] = e.fsys[name] // a move keeps the inode and the modification time
 		delete(e.fsys, name)
 		return "rename " + name + " to " + to
 	case 10:
@@ -202,8 +201,7 @@ func (e *edited) edit() string {
 	return change("empty", e.pick(isDerived), func(string) string { return "" })
 }
 
-// site makes the site as a preview does: from a loader, with findings that are
-// added to a site which is there.
+// site builds the site as the preview does: it uses a loader and adds the findings afterward.
 func (e *edited) site(loader *corpus.Loader) ([]File, error) {
 	files, err := e.build(loader)
 	if e.failed = err != nil; e.failed {

@@ -84,8 +84,7 @@ func (r *renderer) inline(n ast.Node) {
 	}
 }
 
-// textNode writes text with its references linked. A link may go on into the
-// next text node where only a line break parts the two.
+// textNode writes text and links its references. A link can continue in the next text node after a line break.
 func (r *renderer) textNode(n *ast.Text) {
 	start, stop := n.Segment.Start, n.Segment.Stop
 	if r.clip.Len() > 0 {
@@ -180,7 +179,7 @@ func isPlain(text string) bool {
 	return true
 }
 
-// curly sets the quotation marks and apostrophes of a text between two others.
+// curly replaces straight quotes with curly ones. before and after are the surrounding text.
 func curly(text, before, after string) string {
 	var b strings.Builder
 	b.Grow(len(text) + 8)
@@ -300,8 +299,7 @@ func (r *renderer) image(n *ast.Image) {
 	r.picture(href, class, parse.ImageText(n, r.text()), attr("title", html.UnescapeString(string(n.Title))))
 }
 
-// picture shows an image of the corpus. One from elsewhere becomes a link: no
-// request leaves the site.
+// picture writes an image. An external image becomes a link, so that pages make no external requests.
 func (r *renderer) picture(href, class, alt, attributes string) {
 	switch {
 	case href == "":

@@ -11,9 +11,8 @@ import (
 	"atelier/internal/source"
 )
 
-// label is what a page shows instead of a path in the text: the name of the document or
-// principle that it leads to. It is "" if the text stays as it is. The name of a core
-// principle that fills a code span is text, too.
+// label returns the name of the document or principle to show instead of a path, or "" to keep the text. If a
+// code span contains only the name of a core principle, that name is shown as plain text.
 func (s *builder) label(ref *corpus.Reference, link source.Span) string {
 	m := ref.Mention
 	if code, ok := m.Block.Prose.InCode(m.Start); ok && ref.Core != nil && m.Block.Prose.Span(code.Start, code.End) == link {
@@ -51,8 +50,7 @@ func (s *builder) label(ref *corpus.Reference, link source.Span) string {
 	return name
 }
 
-// isConventional reports whether a file is known by its name, such as README.md: a text
-// that names it speaks of the file.
+// isConventional reports whether readers know a file by its name, such as README.md.
 func isConventional(name string) bool {
 	base := strings.TrimSuffix(path.Base(name), path.Ext(name))
 	return base != "" && !strings.ContainsFunc(base, unicode.IsLower)
@@ -66,7 +64,7 @@ func inRow(m *parse.Mention, name, title string) bool {
 	})
 }
 
-// saysName reports whether the text beside a mention has the name already.
+// saysName reports whether the text next to a mention already contains the name.
 func saysName(m *parse.Mention, name string) bool {
 	name = strings.ToLower(name)
 	has := func(text string) bool { return strings.Contains(strings.ToLower(text), name) }

@@ -58,7 +58,7 @@ Text.
 | ` + "`domains/messaging/queues.md`" + ` | Queues — Derived Rules | v0.1 P1 | complete |
 `
 
-// TestLabels holds that links show the names of documents instead of their paths, and no
+// TestLabels checks that links show the names of documents instead of their paths, and no
 // name twice.
 func TestLabels(t *testing.T) {
 	files := build(t, archive(pathsCorpus))

@@ -6,5 +6,5 @@ import "os"
 
 func lockFolder(string) (*os.File, error) { return nil, errNoLocks }
 
-// Lock locks nothing on this system.
+// Lock isn't supported on this system.
 func Lock(*os.File) error { return errNoLocks }

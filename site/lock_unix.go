@@ -9,9 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// lockFolder locks a folder until the file is closed or the program ends. It
-// fails with [ErrTaken] where another has done so, and with [errNoLocks] on a
-// file system that knows none.
+// lockFolder locks a folder until the file is closed or the program ends. It returns [ErrTaken] if the folder
+// is already locked, and [errNoLocks] if the file system doesn't support locks.
 func lockFolder(name string) (*os.File, error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -28,7 +27,7 @@ func lock(file *os.File, name string) error {
 	if err := Lock(file); err != nil {
 		return err
 	}
-	// Another may have removed the folder before it was locked.
+	// Another build may have removed the folder before we locked it.
 	locked, err := file.Stat()
 	if err != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 	"atelier/internal/source"
 )
 
-// A mark is a range of source that becomes a link or carries a remark.
+// A mark is a range of source text that gets a link or a tooltip.
 type mark struct {
 	source.Span
 	href  string
@@ -19,11 +19,11 @@ type mark struct {
 	title string
 	// label, if any, is shown instead of the text.
 	label string
-	// card is what a reader sees on hover, for a link to a principle.
+	// card has the attributes for a principle's hover card.
 	card template.HTMLAttr
 }
 
-// marksOf are the references of a document that are no Markdown links.
+// marksOf returns the references of a document that aren't Markdown links.
 func (s *builder) marksOf(d *corpus.Document) []*markTarget {
 	var out []*markTarget
 	for _, ref := range d.References {
@@ -48,19 +48,17 @@ func (s *builder) marksOf(d *corpus.Document) []*markTarget {
 	return out
 }
 
-// markTarget is a reference with the text that links, the same on every page.
+// A markTarget is the part of a mark that is the same on every page.
 type markTarget struct {
 	source.Span
 	ref *corpus.Reference
-	// page and fragment, where set, are where it leads instead of to what is
-	// referred to.
+	// If set, page and fragment override the target of the reference.
 	page, fragment string
 	// label, if any, is shown instead of the text.
 	label string
 }
 
-// indexEntry is where everything is listed that names an id, for the row that
-// defines it; "" for any other reference.
+// indexEntry links the row that defines an id to the list of its uses. For other references, it returns "".
 func (s *builder) indexEntry(ref *corpus.Reference) (page, fragment string) {
 	switch {
 	case ref.AntiPattern != nil && len(ref.AntiPattern.Cells) > 0 && ref.AntiPattern.Cells[0] == ref.Mention.Block:
@@ -71,7 +69,7 @@ func (s *builder) indexEntry(ref *corpus.Reference) (page, fragment string) {
 	return "", ""
 }
 
-// withTitle lets the link of a citation cover the title right behind its number.
+// withTitle extends the link of a citation to the title after its number.
 func (s *builder) withTitle(span source.Span, m *parse.Mention, claim *corpus.Claim) source.Span {
 	if claim == nil || claim.Of != m.Number || !strings.HasPrefix(m.After(), " ") || strings.HasPrefix(m.After(), " (") {
 		return span
@@ -82,7 +80,7 @@ func (s *builder) withTitle(span source.Span, m *parse.Mention, claim *corpus.Cl
 	return span
 }
 
-// mark makes the mark of a target for the page of this renderer.
+// mark returns the mark of a target on the current page, or nil.
 func (r *renderer) mark(t *markTarget) *mark {
 	m := &mark{Span: t.Span}
 	ref := t.ref
@@ -92,7 +90,7 @@ func (r *renderer) mark(t *markTarget) *mark {
 	}
 	if page, fragment, ok := r.s.target(ref); ok {
 		if page == r.page && fragment == "" && !r.ids {
-			m.class, m.label = "here", t.label // a quote about the page that it stands on
+			m.class, m.label = "here", t.label // quoted text that refers to the current page
 			return m
 		}
 		m.href = relative(r.page, page, fragment)
@@ -121,7 +119,7 @@ func (r *renderer) mark(t *markTarget) *mark {
 	return m
 }
 
-// describe is the title of a link: what it leads to, by name.
+// describe returns the tooltip of a link.
 func (s *builder) describe(ref *corpus.Reference) string {
 	switch {
 	case ref.Core != nil:
@@ -139,8 +137,7 @@ func (s *builder) describe(ref *corpus.Reference) string {
 	return ""
 }
 
-// markAt is the mark that covers or follows offset first; marks are asked for in
-// rising order within a block, but a page may render parts in any order.
+// marksIn returns the marks that overlap a range.
 func (r *renderer) marksIn(start, stop int) []*mark {
 	targets := r.outline.marks
 	i := sort.Search(len(targets), func(i int) bool { return targets[i].End > start })

@@ -11,14 +11,13 @@ import (
 	"atelier/internal/matrix"
 )
 
-// A gatheredPage is one with a heading, a lead, and text that is made from the corpus.
+// A gatheredPage has a heading, a lead, and generated text.
 type gatheredPage struct {
 	*frame
 	Text template.HTML
 }
 
-// generated renders a block that atelier makes, from the model and not from the
-// text between the markers: with links, and with scoped headers.
+// generated renders a generated block from the model, so that it has links and accessible table headers.
 func (s *builder) generated(name, page string) string {
 	domains := func(d *corpus.Domain) bool { return !isLanguage(d) }
 	switch name {
@@ -37,16 +36,16 @@ func (s *builder) generated(name, page string) string {
 	return ""
 }
 
-// execute fills a template that is a part of a page.
+// execute renders a template for part of a page.
 func (s *builder) execute(name string, data any) string {
 	var b strings.Builder
 	if err := templates().ExecuteTemplate(&b, name, data); err != nil {
-		panic(fmt.Sprintf("the template %s: %v", name, err)) // a mistake of this package
+		panic(fmt.Sprintf("cannot render template %s: %v", name, err)) // a bug in this package
 	}
 	return b.String()
 }
 
-// matrixURL is the page of the principles matrix, or "".
+// matrixURL returns the page of the principles matrix, or "".
 func (s *builder) matrixURL() string {
 	if len(s.corpus.Domains) == 0 {
 		return ""
@@ -58,7 +57,7 @@ func (s *builder) matrixURL() string {
 	return page
 }
 
-// matrixPage is the matrix of a corpus that has no matrix document.
+// matrixPage shows the matrix if the corpus has no matrix document.
 func (s *builder) matrixPage() view {
 	url := s.matrixURL()
 	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Matrix", inMatrix)}
@@ -68,7 +67,7 @@ func (s *builder) matrixPage() view {
 	return v
 }
 
-// matrixSide leads to the domains within the matrix.
+// matrixSide returns a sidebar that links to each domain in the matrix.
 func (s *builder) matrixSide() *side {
 	if s.corpus.Divided() {
 		return nil
@@ -87,7 +86,7 @@ type matrixTable struct {
 	Columns []row
 	Groups  groups[matrixRule]
 	Note    string
-	All     string // where the rules of languages are counted, or ""
+	All     string // the link to the coverage table, or ""
 }
 
 type matrixRule struct {
@@ -123,11 +122,10 @@ func (s *builder) matrixTable(page string) matrixTable {
 	return t
 }
 
-// mostColumns bounds the matrix of a corpus without core principles, whose rules may
-// name any number.
+// mostColumns limits the matrix if there are no core principles, because rules can then name any number.
 const mostColumns = 32
 
-// columns are the core principles, or the numbers that rules name if there are none.
+// columns returns the core principles, or the numbers that rules name if there are none.
 func (s *builder) columns(page string) []row {
 	var out []row
 	for _, core := range s.corpus.Cores {
@@ -188,7 +186,7 @@ func (s *builder) coverage(page, label string, wanted func(*corpus.Domain) bool)
 	return t
 }
 
-// coveragePage is the coverage of a corpus that has no document for it.
+// coveragePage shows the coverage table if the corpus has no document for it.
 func (s *builder) coveragePage() view {
 	url := s.corpus.CoveragePage()
 	v := &gatheredPage{frame: s.gatheredFrame(url, "gathered", "Coverage", inMatrix)}
@@ -199,8 +197,7 @@ func (s *builder) coveragePage() view {
 	return v
 }
 
-// domainsPage lists the domains, which core principles they rest on, and which refer to
-// which.
+// domainsPage lists the domains, their core principles, and the references between them.
 type domainsPage struct {
 	*frame
 	Groups     []homeGroup
@@ -215,14 +212,14 @@ type relianceTo struct {
 	Links     []*relianceLink
 }
 
-// A relianceLink joins two documents; Remark says that it leads to a later one.
+// A relianceLink counts the references from one document to another. Remark marks a back-link.
 type relianceLink struct {
 	From, To row
 	Count    int
 	Remark   string
 }
 
-// domainsURL is the page that lists the domains; the home page if there is only one.
+// domainsURL returns the page that lists the domains, or else the home page.
 func (s *builder) domainsURL() string { return cmp.Or(s.index.Domains, corpus.HomePage) }
 
 func (s *builder) domainsPage() view {
@@ -237,7 +234,7 @@ func (s *builder) domainsPage() view {
 	return v
 }
 
-// reliances are the references between domains, by the domain that refers.
+// reliances returns the references between domains, grouped by source domain.
 func (s *builder) reliances(url string) (out groups[relianceTo]) {
 	links := s.crossings(url)
 	for _, from := range s.corpus.Domains {

@@ -14,22 +14,20 @@ import (
 	"atelier/internal/source"
 )
 
-// An outline leads from places in a document's source to goldmark's nodes, so
-// that pages can show a part of a document as it is written. It is made once a
-// document, since many pages quote the same one.
+// An outline maps source offsets to goldmark's nodes, so that pages can quote parts of a document. All pages
+// that quote a document share its outline.
 type outline struct {
 	sections map[int]*parse.Section // by start of the heading's text
-	links    map[int]*parse.Link    // by place
-	blocks   map[int]ast.Node       // what holds inlines, by start of its first line
+	links    map[int]*parse.Link    // by position
+	blocks   map[int]ast.Node       // blocks with inline content, by start of the first line
 	tables   map[int]ast.Node       // by start of the header's line
 	code     map[int]ast.Node       // by position
-	// levels are the levels of headings, by start, by the place they have among the others,
-	// 1 for the topmost: what the source skips is not skipped on a page.
+	// levels has the nesting depth of each heading by offset, starting at 1. Pages never skip a level.
 	levels map[int]int
-	// ids are those that raw HTML sets, by the place of its tags.
+	// ids has the ids that raw HTML sets, by the offset of the tag.
 	ids  map[int][]string
 	tree ast.Node
-	// marks are the references that are no Markdown links.
+	// marks are the references that aren't Markdown links.
 	marks       []*markTarget
 	highlighted sync.Map // HTML by language and code
 }
@@ -44,8 +42,7 @@ func (o *outline) highlight(language, code string) string {
 	return out.(string)
 }
 
-// ownID starts the ids of elements that are on every page, such as its navigation.
-// The id of a heading is in lower case, and a tag in a document may not set one.
+// ownID is the prefix of the site's own ids. Heading ids are lowercase, and raw HTML can't use the prefix.
 const ownID = "A-"
 
 // outline returns the outline of an open document.
@@ -71,7 +68,7 @@ func (s *builder) newOutline(d *corpus.Document) *outline {
 		o.links[l.At] = l
 	}
 	o.ids = htmlIDs(d, o.sections)
-	var above, quoted []int // levels in the source of the headings around, and within a quotation
+	var above, quoted []int // source levels of the enclosing headings, outside and inside a block quote
 	if isTitledElsewhere(d) {
 		above = []int{0} // the title is above all headings
 	}
@@ -96,13 +93,13 @@ func (s *builder) newOutline(d *corpus.Document) *outline {
 	return o
 }
 
-// isTitledElsewhere reports whether the title of a document is none of its headings.
+// isTitledElsewhere reports whether a document has a title but no level 1 heading.
 func isTitledElsewhere(d *corpus.Document) bool {
 	return d.Title != "" && !slices.ContainsFunc(d.Sections, func(s *parse.Section) bool { return s.Level == 1 })
 }
 
-// titleOf is the section whose heading is the title of a document, if one is. untitled says
-// that nothing in the text is: a title can also be raw HTML.
+// titleOf returns the section whose heading is the title, or nil. untitled is true if the text has no title,
+// not even in raw HTML.
 func titleOf(d *corpus.Document) (title *parse.Section, untitled bool) {
 	switch {
 	case slices.ContainsFunc(d.RawHTML, func(t *parse.RawHTML) bool { return t.Tag == "h1" && t.Fate == parse.Shown }):
@@ -113,7 +110,7 @@ func titleOf(d *corpus.Document) (title *parse.Section, untitled bool) {
 	return d.Sections[0], false
 }
 
-// inText is a section of a document, nil if its heading is the title.
+// inText returns sec, or nil if its heading is the document's title.
 func inText(d *corpus.Document, sec *parse.Section) *parse.Section {
 	if title, _ := titleOf(d); sec != nil && title != nil && sec.Span == title.Span {
 		return nil
@@ -121,7 +118,7 @@ func inText(d *corpus.Document, sec *parse.Section) *parse.Section {
 	return sec
 }
 
-// htmlIDs are the ids that raw HTML sets, and those of its headings.
+// htmlIDs returns the ids that raw HTML sets, including the ids of HTML headings.
 func htmlIDs(d *corpus.Document, sections map[int]*parse.Section) map[int][]string {
 	if len(d.RawHTML) == 0 {
 		return nil
@@ -136,7 +133,7 @@ func htmlIDs(d *corpus.Document, sections map[int]*parse.Section) map[int][]stri
 	return out
 }
 
-// under adds the level of a heading to those of the headings around it.
+// under updates the stack of enclosing heading levels for a new heading.
 func under(above []int, level int) []int {
 	for len(above) > 0 && above[len(above)-1] >= level {
 		above = above[:len(above)-1]
@@ -175,14 +172,12 @@ func (o *outline) place(d *corpus.Document, n ast.Node) {
 	}
 }
 
-// prose renders the inline Markdown of a block for a page: a cell of a table or
-// a paragraph, with its code spans and links.
+// prose renders the inline content of a table cell or paragraph.
 func (s *builder) prose(d *corpus.Document, b *parse.Block, page string) template.HTML {
 	return s.passage(d, b, source.Span{}, page)
 }
 
-// passage renders the part of a block that lies within a span; all of it where
-// the span is empty.
+// passage renders the part of a block inside a span, or the whole block if the span is empty.
 func (s *builder) passage(d *corpus.Document, b *parse.Block, clip source.Span, page string) template.HTML {
 	r := s.newRenderer(d, page, false)
 	n := r.outline.blocks[b.Span.Start]
@@ -201,7 +196,7 @@ func (s *builder) node(d *corpus.Document, n ast.Node, page string) template.HTM
 	return template.HTML(r.out.String())
 }
 
-// clipped reports whether an inline node lies outside of what is written.
+// clipped reports whether an inline node is outside the range that is rendered.
 func (r *renderer) clipped(n ast.Node) bool {
 	if r.clip.Len() == 0 {
 		return false
@@ -210,7 +205,7 @@ func (r *renderer) clipped(n ast.Node) bool {
 	return !ok || span.Start >= r.clip.End || span.End <= r.clip.Start
 }
 
-// inlineSpan is the range of the text below an inline node.
+// inlineSpan returns the source range of the text in an inline node.
 func inlineSpan(n ast.Node) (source.Span, bool) {
 	if t, ok := n.(*ast.Text); ok {
 		return source.Span{Start: t.Segment.Start, End: t.Segment.Stop}, true

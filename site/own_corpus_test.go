@@ -29,8 +29,7 @@ func ownCorpus(t testing.TB) *corpus.Corpus {
 	return c
 }
 
-// TestCodeExamples parses every code example of the corpus that the standard
-// library, or the YAML library that is here anyway, can parse.
+// TestCodeExamples parses the Go, JSON, and YAML examples of the corpus.
 func TestCodeExamples(t *testing.T) {
 	parsed := map[string]int{}
 	for _, d := range ownCorpus(t).Documents {
@@ -60,8 +59,7 @@ func TestCodeExamples(t *testing.T) {
 	t.Logf("parsed: %v", parsed)
 }
 
-// goExample parses a file, or declarations, or statements, and holds them to
-// gofmt.
+// goExample parses a file, declarations, or statements, and checks them with gofmt.
 func goExample(code string) error {
 	var first error
 	for _, wrap := range []string{"%s", "package example\n\n%s", "package example\n\nfunc example() {\n%s\n}"} {
@@ -80,7 +78,7 @@ func goExample(code string) error {
 	return first
 }
 
-// jsonExample takes one document, or one a line.
+// jsonExample accepts one document, or one per line.
 func jsonExample(code string) error {
 	decoder := json.NewDecoder(strings.NewReader(code))
 	for decoder.More() {
@@ -105,14 +103,12 @@ func yamlExample(code string) error {
 	}
 }
 
-// shingle is the number of words that two sentences must share in a row to be
-// near each other.
+// shingle is the number of consecutive words that similar sentences must share.
 const shingle = 9
 
-// TestNoSharedProse measures how near paragraphs of different documents come to
-// each other, prints the worst pairs, and fails where one repeats another. The
-// formulas of the format (derivation headers, coverage claims, table headers,
-// references to see) are no prose of anybody's.
+// TestNoSharedProse compares paragraphs across documents, logs the most similar pairs, and fails on
+// duplicates. It ignores standard wording, such as derivation headers, coverage claims, table headers, and
+// cross-references.
 func TestNoSharedProse(t *testing.T) {
 	type place struct {
 		doc   *corpus.Document
@@ -183,7 +179,7 @@ func formula(key string) bool {
 		strings.Contains(key, "of 8 core principles")
 }
 
-// TestCoresAreNotStarved holds that every core has principles in several domains.
+// TestCoresAreNotStarved checks that every core has principles in several domains.
 func TestCoresAreNotStarved(t *testing.T) {
 	c := ownCorpus(t)
 	mappings := 0
@@ -202,8 +198,7 @@ func TestCoresAreNotStarved(t *testing.T) {
 	}
 }
 
-// TestMatrixSaysWhatItLeavesOut holds that the numbers of the matrix and of the
-// front page can be told from each other.
+// TestMatrixSaysWhatItLeavesOut checks that the matrix explains why its count differs from the home page's.
 func TestMatrixSaysWhatItLeavesOut(t *testing.T) {
 	const page, out = "matrix/principles-matrix.html", "of the languages aren't in this table."
 	if text := textOf(pageOf(t, ownSite(t), page)); !strings.Contains(text, "32 rules "+out) {

@@ -145,7 +145,7 @@ func has(files []File, name string) bool {
 	return false
 }
 
-// only is the one node that fits, or the test fails.
+// only returns the single matching node, or fails the test.
 func only(t *testing.T, root *html.Node, tag, attribute, value string) *html.Node {
 	t.Helper()
 	found := find(root, tag, attribute, value)
@@ -168,7 +168,7 @@ func TestCrawlSmall(t *testing.T) {
 	crawl(t, buildWith(t, archive(large), Options{URL: "https://example.org/deep/er/"}), "deep/er/")
 }
 
-// TestGalleries holds that what is gathered is by domain and rule, as it is written.
+// TestGalleries checks that galleries group their entries by domain and rule, and keep their text.
 func TestGalleries(t *testing.T) {
 	files := build(t, archive(large))
 	if links := find(pageOf(t, files, "violations.html"), "a", "href", "violations/other.html"); len(links) != 1 {
@@ -194,7 +194,7 @@ func TestGalleries(t *testing.T) {
 	}
 }
 
-// begun is a corpus of which the rows are still to be filled in.
+// begun is a corpus whose rows aren't filled in yet.
 const begun = `-- domains/core/first-principles.md --
 # Core — First Principles
 
@@ -221,8 +221,7 @@ A refund names its charge. This derives from ` + "`C1 Correctness`" + ` (it adds
 | | P2 Refunds are Traceable |
 `
 
-// TestExplanationOfARegister holds that what only explains the ids of a register
-// names none of them.
+// TestExplanationOfARegister checks that text that explains a register's ids doesn't count as a reference.
 func TestExplanationOfARegister(t *testing.T) {
 	const register = begun + "-- review/decisions.md --\n# Decisions\n\nIds look like D-001.\n\n| Decision | Title |\n|---|---|\n"
 	if _, ok := fileOf(build(t, archive(register)), "requirements.html"); ok {
@@ -241,7 +240,7 @@ func fileOf(files []File, name string) (File, bool) {
 	return files[i], true
 }
 
-// TestBlankRows holds that a row of violations that says nothing is none.
+// TestBlankRows checks that an empty row isn't a violation.
 func TestBlankRows(t *testing.T) {
 	files := build(t, archive(begun))
 	for _, f := range files {
@@ -260,7 +259,7 @@ func TestBlankRows(t *testing.T) {
 	}
 }
 
-// TestTitles holds that no two pages of this repository's site have one title.
+// TestTitles checks that every page of this repository's site has a unique title.
 func TestTitles(t *testing.T) {
 	named := map[string]string{}
 	for _, f := range ownSite(t) {
@@ -337,8 +336,7 @@ func TestBackLinksAreMarked(t *testing.T) {
 	}
 }
 
-// holdLinks holds that the links of a Markdown file lead to what the site has, and
-// are not named by line numbers of the corpus.
+// holdLinks checks that the links in a Markdown file work, and don't use line numbers as their text.
 func holdLinks(t *testing.T, files []File, name, markdown string) {
 	t.Helper()
 	links := regexp.MustCompile(`\[((?:[^\]\\]|\\.)*)\]\(([^)#]*)(?:#([^)]*))?\)`).FindAllStringSubmatch(markdown, -1)

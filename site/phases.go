@@ -11,30 +11,29 @@ import (
 	"atelier/internal/parse"
 )
 
-// A phase is one phase of the roadmap, and what speaks of it.
+// A phase is a roadmap phase with everything that refers to it.
 type phase struct {
 	name  string // "v0.4 P2"
 	title string
 	row   *parse.Row // in the roadmap, or nil
 	from  *corpus.Document
-	// documents are those of the manifest that were authored in it.
+	// documents were written in this phase, according to the manifest.
 	documents []*corpus.Document
 	entries   []*corpus.Entry
 	mentions  []*corpus.PhaseMention
 }
 
-// phaseID is the id of a phase on its page, "v0.4-p2".
+// phaseID returns the anchor of a phase, such as "v0.4-p2".
 func phaseID(name string) string {
 	return strings.ToLower(strings.ReplaceAll(strings.TrimSpace(name), " ", "-"))
 }
 
-// phases are the phases in their order: those of the roadmap, and those that the
-// manifest and the registers name.
+// phases returns the phases that the roadmap, the manifest, and the registers name, in order.
 func (s *builder) phases() []*phase {
 	byName := map[string]*phase{}
 	get := func(name string) *phase {
 		if !corpus.IsPhase(name) {
-			return &phase{} // not a phase: nothing holds it
+			return &phase{} // not a phase, so it is discarded
 		}
 		if byName[name] == nil {
 			byName[name] = &phase{name: name}
@@ -61,7 +60,7 @@ func (s *builder) phases() []*phase {
 		}
 	}
 	for _, m := range s.corpus.Phases {
-		if m.Block.Table == nil { // a table's phase is said by its row
+		if m.Block.Table == nil { // table rows were handled above
 			p := get(phaseName(m))
 			p.mentions = append(p.mentions, m)
 		}
@@ -78,8 +77,8 @@ func (s *builder) phases() []*phase {
 	return out
 }
 
-// phaseName is the whole name of a phase: with the milestone that stands before
-// it or right behind, else with that of the document that speaks of it.
+// phaseName returns the full name of a phase. It uses the milestone next to the mention, or else the
+// document's.
 func phaseName(m *corpus.PhaseMention) string {
 	number := fmt.Sprintf("P%d", m.Number)
 	before := strings.Fields(m.Before())

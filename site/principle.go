@@ -12,8 +12,7 @@ import (
 	"atelier/internal/source"
 )
 
-// principlePage is the page of a rule: what it says and why, how to keep it, what
-// breaks it, and what depends on it.
+// principlePage shows a rule and its reasons, how to follow it, what breaks it, and what depends on it.
 type principlePage struct {
 	*frame
 	Why     string
@@ -26,7 +25,7 @@ type principlePage struct {
 	BuildsOn []row
 }
 
-// A breakRow is a violation, and the anti-pattern that it is.
+// A breakRow is a violation with its anti-pattern, if any.
 type breakRow struct {
 	HTML    template.HTML
 	Pattern *row
@@ -63,7 +62,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	return v
 }
 
-// contentsOf are the parts of a rule's page that there are.
+// contentsOf returns the table of contents of a rule's page.
 func contentsOf(v *principlePage) []row {
 	var out []row
 	if len(v.Keeps) > 0 {
@@ -78,8 +77,7 @@ func contentsOf(v *principlePage) []row {
 	return out
 }
 
-// statement is the text of a rule. A paragraph that only says which core principles the
-// rule derives from is left out, since the strip has all of it.
+// statement renders the text of a rule. It omits a "Why" paragraph that only repeats the strip.
 func (s *builder) statement(p *corpus.Principle, url string) template.HTML {
 	d := p.Domain.First
 	numbers := p.CoreNumbers()
@@ -101,8 +99,8 @@ func (s *plan) statementText(d *corpus.Document, span source.Span) string {
 	return ""
 }
 
-// because is the strip of a rule unfolded: a cell for each core principle, and the
-// reason in those that count. Without a strip only those are listed.
+// because returns a rule's expanded strip: one cell per core principle, with a reason if the rule derives from
+// it. If the site has no strips, the empty cells are omitted.
 func (s *builder) because(p *corpus.Principle, url string) []row {
 	var listed, cells []row
 	byNumber := map[int]row{}
@@ -122,7 +120,7 @@ func (s *builder) because(p *corpus.Principle, url string) []row {
 	return cells
 }
 
-// keeps are the sections about a rule, by document.
+// keeps returns the sections about a rule, by document.
 func (s *builder) keeps(p *corpus.Principle, url string) (out groups[row]) {
 	for _, sec := range s.corpus.SectionsOf(p) {
 		title := s.titleFrom(sec.Document, p.Domain)
@@ -132,7 +130,7 @@ func (s *builder) keeps(p *corpus.Principle, url string) (out groups[row]) {
 	return out
 }
 
-// titleFrom is the title of a document as a page of a domain calls it.
+// titleFrom returns the title of a document as the pages of a domain show it.
 func (s *plan) titleFrom(d *corpus.Document, from *corpus.Domain) string {
 	switch {
 	case d.Domain == nil:
@@ -147,7 +145,7 @@ func (s *plan) titleFrom(d *corpus.Document, from *corpus.Domain) string {
 	return nameIn(d)
 }
 
-// showsOf says whether a section has comparison tables and examples.
+// showsOf returns a label for a section that has comparison tables or examples.
 func showsOf(sec *parse.Section) string {
 	var out []string
 	if sec.HasComparison {
@@ -159,7 +157,7 @@ func showsOf(sec *parse.Section) string {
 	return strings.Join(out, ", ")
 }
 
-// breaks are the violations of a rule, by document.
+// breaks returns the violations of a rule, by document.
 func (s *builder) breaks(p *corpus.Principle, url string) groups[breakRow] {
 	var out groups[breakRow]
 	for _, v := range s.corpus.ViolationsOf(p) {
@@ -175,8 +173,8 @@ func (s *builder) breaks(p *corpus.Principle, url string) groups[breakRow] {
 	return out
 }
 
-// violationText is the first cell of a violation with its code and links. The id of an
-// anti-pattern is left out, because its name is beside the text.
+// violationText renders the first cell of a violation. It omits the id of an anti-pattern, because the name
+// appears next to the text.
 func (s *builder) violationText(v *corpus.Violation, url string) template.HTML {
 	var clip source.Span
 	if start, end := s.withoutPattern(v); end-start < len(v.Text) {
@@ -213,10 +211,10 @@ func (s *builder) withoutPattern(v *corpus.Violation) (start, end int) {
 	return 0, len(v.Text)
 }
 
-// capital starts a text that begins with a word in upper case.
+// capital capitalizes the first letter, unless the text starts with a tag.
 func capital(text template.HTML) template.HTML { return template.HTML(upperFirst(string(text))) }
 
-// patternOf is the anti-pattern that a row of violations is, or nil.
+// patternOf returns a link to a violation's anti-pattern, or nil.
 func (s *builder) patternOf(v *corpus.Violation, url string) *row {
 	a := s.corpus.AntiPattern(s.corpus.AntiPatternOf(v))
 	if a == nil {
@@ -225,7 +223,7 @@ func (s *builder) patternOf(v *corpus.Violation, url string) *row {
 	return &row{Text: strings.ToLower(patternName(a)), URL: relative(url, s.patternPage(a), a.ID)}
 }
 
-// depends is what rests on a rule, directly and through documents that apply it.
+// depends returns the documents that apply a rule, directly or indirectly.
 func (s *builder) depends(p *corpus.Principle, url string) groups[row] {
 	var out groups[row]
 	seen := map[*corpus.Document]bool{p.Domain.First: true}
@@ -292,7 +290,7 @@ func (s *builder) core(core *corpus.Core) view {
 	return v
 }
 
-// lastBlock is the last block of prose within a span, or nil.
+// lastBlock returns the last block of prose within a span, or nil.
 func lastBlock(d *corpus.Document, span source.Span) *parse.Block {
 	var last *parse.Block
 	for _, b := range d.Blocks {
@@ -317,8 +315,7 @@ func (s *builder) coreSide(url string) *side {
 	return out
 }
 
-// follow lists the rules that derive from a core principle, by domain, those first that
-// rest on it first.
+// follow lists the rules that derive from a core principle, by domain. Primary derivations come first.
 func (s *builder) follow(v *corePage, core *corpus.Core, url string) {
 	for _, p := range s.corpus.DerivedFrom(core) {
 		r := row{Text: brief(p.Title), URL: relative(url, p.Page(), ""), Reason: p.Reason(core.Number), Class: "o"}

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestFindingsOfAPrinciple holds that the page of a principle shows what is wrong
-// with its section and its trace, and no more.
+// TestFindingsOfAPrinciple checks that a principle's page shows only the findings for its section and its
+// trace row.
 func TestFindingsOfAPrinciple(t *testing.T) {
 	files := build(t, archive(begun))
 	box := only(t, pageOf(t, files, "domains/payments/p1.html"), "details", "class", "findings")

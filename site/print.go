@@ -7,7 +7,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// printedPage has all documents of a domain, for paper.
+// printedPage has all documents of a domain for printing.
 type printedPage struct {
 	*frame
 	Documents []printed
@@ -18,7 +18,7 @@ type printed struct {
 	Text      template.HTML
 }
 
-// printDomain is a domain on one page.
+// printDomain returns the print version of a domain.
 func (s *builder) printDomain(d *corpus.Domain) view {
 	url, title := d.PrintPage(), domainTitle(d)
 	v := &printedPage{frame: s.frame(url, "print", title, "")}

@@ -13,8 +13,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// furtherFiles lists what is made beside the pages that people read: Markdown
-// twins, files for programs, short addresses and redirects.
+// furtherFiles lists the Markdown versions of pages, the machine-readable files, and the redirects.
 func (s *builder) furtherFiles() []page {
 	out := s.twins()
 	out = append(out,
@@ -26,20 +25,19 @@ func (s *builder) furtherFiles() []page {
 	return append(out, s.aliases()...)
 }
 
-// summaries lists the files that tell of all pages: the site map and the feed, which
-// need the address of the site.
+// summaries lists the sitemap and the feed. Both need the site's URL.
 func (s *builder) summaries(pages []page) []page {
 	if s.options.URL == "" {
 		return nil
 	}
-	out := []page{{url: corpus.SiteMapFile, source: "the site map", write: func(s *builder, w io.Writer) error { return s.sitemap(pages, w) }}}
+	out := []page{{url: corpus.SiteMapFile, source: "the sitemap", write: func(s *builder, w io.Writer) error { return s.sitemap(pages, w) }}}
 	if s.hasFeed() {
 		out = append(out, page{url: corpus.FeedFile, source: "the feed", write: (*builder).feed})
 	}
 	return out
 }
 
-// redirect is a page that leads to another, without a script.
+// redirect returns a page that redirects without JavaScript.
 func (s *builder) redirect(url, source, target, fragment, title string) page {
 	return page{url: url, source: source, write: func(s *builder, w io.Writer) error {
 		return templates().ExecuteTemplate(w, "redirect.html", struct {
@@ -48,8 +46,7 @@ func (s *builder) redirect(url, source, target, fragment, title string) page {
 	}}
 }
 
-// shortAddresses are the stable addresses below r/: r/messaging-p4.html,
-// r/c5.html, r/d-062.html and r/messaging-unbounded-retry.html.
+// shortAddresses returns the permalinks in r/, such as r/messaging-p4.html and r/c5.html.
 func (s *builder) shortAddresses() []page {
 	var out []page
 	add := func(short corpus.ShortAddress, target, fragment, title string) {
@@ -71,8 +68,7 @@ func (s *builder) shortAddresses() []page {
 	return out
 }
 
-// aliases are the old paths that front matter names, as far as they are free; the
-// check says which are not.
+// aliases returns redirects for the old paths in front matter. `atelier check` reports paths that are taken.
 func (s *builder) aliases() []page {
 	var out []page
 	for _, a := range s.addresses.Aliases() {
@@ -81,7 +77,7 @@ func (s *builder) aliases() []page {
 	return out
 }
 
-// absolute is the address of a page where the site's own is known.
+// absolute returns the full URL of a page, or "" if the site's URL is unknown.
 func (s *builder) absolute(url string) string {
 	if s.options.URL == "" {
 		return ""
@@ -92,8 +88,7 @@ func (s *builder) absolute(url string) string {
 	return strings.TrimSuffix(s.options.URL, "/") + "/" + strings.TrimPrefix(escapePath(url), "./")
 }
 
-// canonical is the address that a page gives as its own; one that is shown at
-// any depth has none.
+// canonical returns the canonical URL of a page. The 404 page doesn't have one.
 func (s *builder) canonical(url string) string {
 	if strings.HasPrefix(url, "/") {
 		return ""
@@ -101,8 +96,7 @@ func (s *builder) canonical(url string) string {
 	return s.absolute(url)
 }
 
-// sitemap lists the pages in the form of sitemaps.org, with the last change
-// where it is known.
+// sitemap lists the pages in the sitemaps.org format, with the date of the last change if it is known.
 func (s *builder) sitemap(pages []page, w io.Writer) error {
 	type entry struct {
 		Loc     string `xml:"loc"`
@@ -127,7 +121,7 @@ func (s *builder) sitemap(pages []page, w io.Writer) error {
 	return writeXML(w, set)
 }
 
-// hasFeed reports whether there is a feed: it needs the site's address, and dates.
+// hasFeed reports whether the site has a feed, which needs the site's URL and the dates of changes.
 func (s *builder) hasFeed() bool {
 	return s.options.URL != "" && slices.ContainsFunc(s.corpus.Documents, func(d *corpus.Document) bool {
 		_, ok := s.options.Changes[d.Path]
@@ -150,7 +144,7 @@ type atomEntry struct {
 	path    string
 }
 
-// feed is the documents that changed last.
+// feed writes an Atom feed of the most recently changed documents.
 func (s *builder) feed(w io.Writer) error {
 	const longest = 50
 	var entries []atomEntry
@@ -189,15 +183,14 @@ func writeXML(w io.Writer, value any) error {
 	return err
 }
 
-// An origin says where a page comes from: the source in the repository, and the
-// last change.
+// An origin describes the source file of a page and its last change.
 type origin struct {
 	Source, Edit  string
 	Changed, Date string // for people, and for machines
 	Commit        string // the address of the commit, or ""
 }
 
-// originOf is where a document comes from, nil where nothing is known.
+// originOf returns the origin of a document, or nil if it is unknown.
 func (s *builder) originOf(d *corpus.Document) *origin {
 	o := &origin{Source: s.repositoryURL("blob", d.Path), Edit: s.repositoryURL("edit", d.Path)}
 	if c, ok := s.options.Changes[d.Path]; ok {

@@ -128,7 +128,7 @@ func TestNoAddressNoDates(t *testing.T) {
 	}
 }
 
-// TestMissingPage holds that what a host shows at any depth leads back from there.
+// TestMissingPage checks that the links on the 404 page work at any depth.
 func TestMissingPage(t *testing.T) {
 	c, err := corpus.Load(t.Context(), archive(large), config.Default())
 	if err != nil {
@@ -157,7 +157,7 @@ func TestMissingPage(t *testing.T) {
 		if len(find(page, "link", "rel", "canonical")) != 0 {
 			t.Errorf("at %q the page has an address of its own", address)
 		}
-		// A preview stands at the root, whatever the address.
+		// The preview is always served at the root.
 		if shown, err := site.Missing(); err != nil || len(find(parsePage(t, shown).root, "link", "href", "/assets/style.css")) != 1 {
 			t.Errorf("at %q the preview's page is not at the root: %v", address, err)
 		}

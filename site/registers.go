@@ -10,8 +10,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// patternsPage lists the anti-patterns, each with what to do instead. Domains are those
-// with a page of their own.
+// patternsPage lists the anti-patterns with their alternatives. Domains links to the per-domain pages.
 type patternsPage struct {
 	*frame
 	Filter  string // the placeholder of the filter field
@@ -27,7 +26,7 @@ type pattern struct {
 	Named    []row
 }
 
-// patternPage is the page that lists an anti-pattern, or "".
+// patternPage returns the page that lists an anti-pattern, or "".
 func (s *plan) patternPage(a *corpus.AntiPattern) string {
 	return s.corpus.GatheredPage(s.index.AntiPatterns, a.Domain)
 }
@@ -57,11 +56,10 @@ func (s *builder) antiPatternsPage(url string) view {
 	return v
 }
 
-// mostUnregistered is the most names without a definition that a page lists: a corpus
-// without a register can have one in each line.
+// mostUnregistered limits the undefined ids on a page. Without a register, every line could have one.
 const mostUnregistered = 500
 
-// firstOf says that a page doesn't list all names without a definition.
+// firstOf returns a note such as " (500 of 720)" if a list of undefined ids is truncated.
 func firstOf(ids []string) string {
 	if len(ids) <= mostUnregistered {
 		return ""
@@ -69,7 +67,7 @@ func firstOf(ids []string) string {
 	return fmt.Sprintf(" (%d of %d)", mostUnregistered, len(ids))
 }
 
-// patternCounts are the numbers of anti-patterns of domains with a page of their own for them.
+// patternCounts counts the anti-patterns of each domain that has its own page for them.
 func (s *builder) patternCounts() map[*corpus.Domain]int {
 	out := map[*corpus.Domain]int{}
 	for _, a := range s.corpus.AntiPatterns {
@@ -96,8 +94,7 @@ func (s *builder) pattern(a *corpus.AntiPattern, url string) pattern {
 	return out
 }
 
-// instead is the section that shows what to do in place of an anti-pattern: the first
-// of its own document that names it.
+// instead links to the alternative to an anti-pattern: the first section of its home document that names it.
 func (s *builder) instead(a *corpus.AntiPattern, uses []*corpus.Reference, url string) *row {
 	if a.Home == nil || a.Home.Target == nil {
 		return nil
@@ -114,7 +111,7 @@ func (s *builder) instead(a *corpus.AntiPattern, uses []*corpus.Reference, url s
 	return &row{Text: s.nameOf(home), URL: s.documentLink(url, home), Below: s.placeOf(home)}
 }
 
-// placeOf is the domain of a document, or what else it belongs to.
+// placeOf returns the title of a document's domain, or else the title of the site.
 func (s *plan) placeOf(d *corpus.Document) string {
 	if d.Domain != nil {
 		return domainTitle(d.Domain)
@@ -122,7 +119,7 @@ func (s *plan) placeOf(d *corpus.Document) string {
 	return s.options.Title
 }
 
-// patternName is the id of an anti-pattern in words, without its domain.
+// patternName turns the id of an anti-pattern into a name, without the domain prefix.
 func patternName(a *corpus.AntiPattern) string {
 	name := a.ID
 	if a.Domain != nil {
@@ -131,7 +128,7 @@ func patternName(a *corpus.AntiPattern) string {
 	return upperFirst(strings.ReplaceAll(name, "-", " "))
 }
 
-// uses are the sections that name something, each once.
+// uses links to the sections that contain references, without duplicates.
 func (s *builder) uses(refs []*corpus.Reference, url string) []row {
 	var out []row
 	seen := map[string]bool{}
@@ -151,7 +148,7 @@ func (s *builder) uses(refs []*corpus.Reference, url string) []row {
 	return out
 }
 
-// registerPage lists ids with what they stand for.
+// registerPage lists ids and their meanings.
 type registerPage struct {
 	*frame
 	Filter string // the placeholder of the filter field
@@ -164,7 +161,7 @@ func (v *registerPage) Most() int {
 	return max(fewest, links/(1+v.Groups.Count()))
 }
 
-// A registered is something with an id. Label is what the page shows of the id.
+// A is an entry on a register page. ID is its anchor, and Label is the visible id.
 type registered struct {
 	ID, Label, Name string
 	What            template.HTML
@@ -172,7 +169,7 @@ type registered struct {
 	Named           []row
 }
 
-// registerOf lists the entries of the registers of some kinds.
+// registerOf lists the entries of the wanted registers.
 func (s *builder) registerOf(url, title string, wanted func(corpus.RegisterKind) bool) view {
 	v := &registerPage{frame: s.gatheredFrame(url, "register", title, ""), Filter: "Filter"}
 	for _, r := range s.corpus.Registers {
@@ -222,7 +219,7 @@ func (s *builder) registered(e *corpus.Entry, url string) registered {
 	return out
 }
 
-// meeting are the documents whose front matter says that they meet an id.
+// meeting maps each requirement id to the documents that list it in their front matter.
 func meeting(c *corpus.Corpus) map[string][]*corpus.Document {
 	out := map[string][]*corpus.Document{}
 	for _, d := range c.Documents {
@@ -235,12 +232,12 @@ func meeting(c *corpus.Corpus) map[string][]*corpus.Document {
 	return out
 }
 
-// usesOf are the references to a register id but its own row.
+// usesOf returns the references to a register entry, except for its own row.
 func (s *builder) usesOf(e *corpus.Entry) []*corpus.Reference {
 	return slices.DeleteFunc(slices.Clone(s.corpus.IDUses(e.ID)), func(ref *corpus.Reference) bool { return ref.Mention == e.Mention })
 }
 
-// entryPage is the page that lists an id with everything that names it.
+// entryPage returns the page that lists an id and its uses.
 func (s *builder) entryPage(e *corpus.Entry) string {
 	if e.Register.Kind == corpus.Decisions {
 		return s.index.Decisions

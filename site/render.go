@@ -15,9 +15,8 @@ import (
 	"atelier/internal/source"
 )
 
-// A renderer writes the Markdown of one document as HTML for one page. The
-// page may be the document's own, or another that quotes a part of it: links
-// are relative to page.
+// A renderer converts a document to HTML, for its own page or for a page that quotes it. Links are relative to
+// page.
 type renderer struct {
 	s    *builder
 	doc  *corpus.Document
@@ -25,23 +24,19 @@ type renderer struct {
 	out  strings.Builder
 	// shift is added to the levels of headings, for parts on other pages.
 	shift int
-	// ids says that headings carry ids; parts on other pages carry none.
+	// ids is true if headings and rows get ids. Quoted parts don't.
 	ids  bool
 	open *mark
-	// untitled says that the page shows the title and the derivation header itself.
+	// untitled omits the title and the derivation header, because the template shows them.
 	untitled bool
-	// inLink is the depth of links around the node: a citation inside a link
-	// makes no nested link.
+	// inLink counts the enclosing links, so that a citation doesn't create a nested link.
 	inLink int
-	// clip, where it is not empty, is the only part of the source that is
-	// written: a sentence of its block.
+	// If clip isn't empty, only this range of the source is rendered.
 	clip source.Span
-	// elements are the raw HTML that is open on the page, of which the first outer
-	// began outside of the element at hand.
+	// elements is the stack of open raw HTML. outer counts the elements outside the current container.
 	elements []element
 	outer    int
-	// inLine says that the page has no place for blocks here, and unfolded that
-	// nothing on it is folded.
+	// inLine omits block tags. unfolded opens all <details> elements.
 	inLine, unfolded bool
 
 	outline *outline
@@ -52,9 +47,9 @@ func (s *builder) newRenderer(d *corpus.Document, page string, ids bool) *render
 	return &renderer{s: s, doc: d, page: page, ids: ids, identified: s.identified[d](), outline: s.outline(d)}
 }
 
-// whole renders all of the document, with a heading where it has none.
+// whole renders the whole document, and adds a title if it has none.
 func (r *renderer) whole() string {
-	r.out.Grow(5 * len(r.text()) / 2) // about what links and marks make of it
+	r.out.Grow(5 * len(r.text()) / 2) // roughly the size of the HTML
 	if _, untitled := titleOf(r.doc); untitled && !r.untitled {
 		fmt.Fprintf(&r.out, "<h%d>%s</h%d>\n", 1+r.shift, html.EscapeString(documentTitle(r.doc)), 1+r.shift)
 	}
@@ -71,7 +66,7 @@ func (r *renderer) blocks(parent ast.Node) {
 	})
 }
 
-// block renders a block and returns the last node it has dealt with.
+// block renders a block and returns the last node that it consumed.
 func (r *renderer) block(n ast.Node) ast.Node {
 	if n.Kind() != ast.KindHTMLBlock {
 		r.endBefore("div")
@@ -127,7 +122,7 @@ func (r *renderer) lines(n ast.Node) string {
 
 func (r *renderer) heading(n *ast.Heading) {
 	if n.Lines().Len() == 0 {
-		return // it says nothing
+		return // an empty heading
 	}
 	start := n.Lines().At(0).Start
 	level, sec := min(6, r.outline.levels[start]+r.shift), r.outline.sections[start]
@@ -150,8 +145,7 @@ func (r *renderer) heading(n *ast.Heading) {
 	r.note(sec)
 }
 
-// headingText writes a heading without the number that it defines and the rules that
-// it names in parentheses: the note below has both.
+// headingText writes a heading without its number and annotation, because the margin note shows both.
 func (r *renderer) headingText(n *ast.Heading, sec *parse.Section) {
 	if sec != nil && r.clip.Len() == 0 {
 		line := n.Lines().At(0)
@@ -167,8 +161,7 @@ func (r *renderer) headingText(n *ast.Heading, sec *parse.Section) {
 	r.inlines(n)
 }
 
-// note names beside a section the rules, ids and documents that its heading refers to,
-// or leads to the page of the rule that it defines.
+// note writes a section's margin note, with links to everything that the heading defines or refers to.
 func (r *renderer) note(sec *parse.Section) {
 	var b strings.Builder
 	if def := r.sections[sec.Span]; def.page != "" {
@@ -211,10 +204,10 @@ func (r *renderer) quote(n ast.Node) {
 	r.out.WriteString("</blockquote>\n")
 }
 
-// alertClasses are the kinds of alerts that GitHub knows, with their classes.
+// alertClasses maps GitHub's alert types to CSS classes.
 var alertClasses = map[string]string{"note": "", "tip": "", "important": "", "warning": " warning", "caution": " caution"}
 
-// alert renders a quotation that begins with a line such as [!NOTE], if it does.
+// alert renders a block quote that starts with a line such as [!NOTE]. For other quotes, it returns false.
 func (r *renderer) alert(n ast.Node) bool {
 	p, ok := n.FirstChild().(*ast.Paragraph)
 	if !ok || p.Lines().Len() == 0 {
@@ -239,7 +232,7 @@ func (r *renderer) alert(n ast.Node) bool {
 	return true
 }
 
-// isHeader reports whether a quotation is the derivation header of the document.
+// isHeader reports whether a block quote is the derivation header.
 func (r *renderer) isHeader(n ast.Node) bool {
 	h, first := r.doc.Header, n.FirstChild()
 	return h != nil && r.doc.Kind == corpus.KindDerived && h.Span.Len() > 0 && first != nil &&
@@ -267,7 +260,7 @@ func (r *renderer) list(n *ast.List) {
 	r.out.WriteString("</" + tag + ">\n")
 }
 
-// isTask reports whether an item of a list has a box to tick.
+// isTask reports whether a list item has a checkbox.
 func isTask(item ast.Node) bool {
 	if item == nil || item.FirstChild() == nil || item.FirstChild().FirstChild() == nil {
 		return false
@@ -287,7 +280,7 @@ func (r *renderer) fence(n *ast.FencedCodeBlock) {
 func (r *renderer) code(language, text string) {
 	name := languageName(language)
 	if language == corpus.DiagramLanguage {
-		// The script draws it; without one, the source is readable.
+		// Without JavaScript, readers see the source of the diagram.
 		fmt.Fprintf(&r.out, `<figure class="code diagram" data-script="%s"><pre tabindex="0" role="group" aria-label="Diagram">%s</pre></figure>`+"\n",
 			relative(r.page, diagramScript, ""), html.EscapeString(text))
 		return
@@ -301,7 +294,7 @@ func (r *renderer) code(language, text string) {
 // diagramScript draws diagrams. Only pages with a diagram load it.
 const diagramScript = "assets/mermaid.min.js"
 
-// languageName is how people write the name of a language.
+// languageName returns the display name of a language.
 func languageName(language string) string {
 	if name, ok := languageNames[strings.ToLower(language)]; ok {
 		return name
@@ -314,7 +307,7 @@ var languageNames = map[string]string{
 	"sh": "Shell", "bash": "Shell", "console": "Shell", "sql": "SQL", "json": "JSON", "yaml": "YAML", "yml": "YAML", "html": "HTML", "css": "CSS", "http": "HTTP", "toml": "TOML", "xml": "XML",
 }
 
-// wideTable is the number of columns from which a table takes the margin too.
+// A table with at least wideTable columns extends into the margin.
 const wideTable = 5
 
 func (r *renderer) table(n *extast.Table) {
@@ -343,8 +336,7 @@ func (r *renderer) table(n *extast.Table) {
 	r.out.WriteString("</table></div>\n")
 }
 
-// violations renders a table of two columns that lists violations as a list, each with
-// the rules that it breaks. It reports whether the table is one.
+// violations renders a two-column table of violations as a list. For other tables, it returns false.
 func (r *renderer) violations(header ast.Node) bool {
 	if header.ChildCount() != 2 || header.FirstChild().Lines().Len() == 0 {
 		return false
@@ -372,8 +364,7 @@ func (r *renderer) violations(header ast.Node) bool {
 	return true
 }
 
-// violation writes the first cell of a row of violations, with the anti-pattern that it
-// is behind it.
+// violation writes the first cell of a violation, followed by a link to its anti-pattern.
 func (r *renderer) violation(row ast.Node, line int) {
 	for _, v := range r.doc.Violations {
 		if v.Row.Span.Start == line {
@@ -412,8 +403,7 @@ func (r *renderer) row(row ast.Node, isHeader bool) {
 	r.out.WriteString("</tr>\n")
 }
 
-// htmlBlock writes a block of HTML. One that atelier generates is rendered from the
-// model, with its links.
+// htmlBlock writes a block of HTML. Generated blocks are rendered from the model instead.
 func (r *renderer) htmlBlock(n *ast.HTMLBlock) ast.Node {
 	for _, g := range r.doc.Generated {
 		if g.Begin.Span.Start != nodeStart(n) || !matrix.Known(g.Name) {

@@ -10,7 +10,7 @@ import (
 	"atelier/internal/review"
 )
 
-// reviewPage asks what a change touches, and lists what it must not have.
+// reviewPage asks what a change touches, and lists the mistakes to look for.
 type reviewPage struct {
 	*frame
 	Groups groups[group[reviewItem]] // by domain, then by document
@@ -18,11 +18,10 @@ type reviewPage struct {
 
 type reviewItem struct{ ID, Text, Rule string }
 
-// checkID is the id of the list of a document on the page for reviewers, "" if it has none.
+// checkID returns the anchor of a document's checklist on the review page, or "".
 func (s *plan) checkID(d *corpus.Document) string { return s.checkIDs()[d] }
 
-// newCheckIDs gives each document an id of its own, although a-b/c.md and a/b-c.md have
-// the same words.
+// newCheckIDs assigns a unique id to each checklist, even for paths such as a-b/c.md and a/b-c.md.
 func (s *plan) newCheckIDs() map[*corpus.Document]string {
 	out, taken := map[*corpus.Document]string{}, map[string]bool{"A-main": true, "A-menu": true, "A-quick": true}
 	for _, d := range s.corpus.Documents {
@@ -39,8 +38,7 @@ func (s *plan) newCheckIDs() map[*corpus.Document]string {
 	return out
 }
 
-// listsOf are the documents whose lists have an item: each list has all that its document
-// says.
+// listsOf returns the documents whose checklists include an item.
 func (s *plan) listsOf(item *review.Item) []*corpus.Document {
 	var out []*corpus.Document
 	for _, from := range item.Sources {
@@ -54,7 +52,7 @@ func (s *plan) listsOf(item *review.Item) []*corpus.Document {
 	return out
 }
 
-// newAsked are the items in the list of each document.
+// newAsked returns the checklist items of each document.
 func (s *plan) newAsked() map[*corpus.Document][]*review.Item {
 	out := map[*corpus.Document][]*review.Item{}
 	for _, item := range s.items() {
@@ -82,7 +80,7 @@ func (s *builder) reviewPage() view {
 	return v
 }
 
-// reviewOf is the page for reviewers of some domains.
+// reviewOf returns the review page for the given domains.
 func (s *builder) reviewOf(url string, domains ...*corpus.Domain) view {
 	v := &reviewPage{frame: s.gatheredFrame(url, "review", "Review a change", inReview)}
 	v.Description = "Mistakes to look for in the areas that a change touches."

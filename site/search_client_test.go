@@ -15,13 +15,13 @@ import (
 	"atelier/site/search"
 )
 
-// A searchCases is the table of cases that holds for both languages.
+// searchCases has the test cases that Go and JavaScript share.
 type searchCases struct {
 	Words []struct {
 		Text         string
 		Words, Terms []string
 	}
-	// Stems are words with one stem.
+	// Stems are groups of words with the same stem.
 	Stems []struct {
 		Stem  string
 		Words []string
@@ -36,15 +36,15 @@ type searchCases struct {
 	Rankings []ranking
 }
 
-// A ranking is a query, and the tiers and labels of what it finds.
+// A ranking is a query with the tiers and labels of its expected results.
 type ranking struct {
 	Query string
 	Want  []string
-	// Only is how many of the first results are compared, all where it is 0.
+	// Only limits how many results are compared. Zero means all.
 	Only int
 }
 
-// A searchResult is one as the client gives it.
+// A searchResult is a result from the client.
 type searchResult struct {
 	URL   string `json:"url"`
 	Tier  int    `json:"tier"`
@@ -52,8 +52,7 @@ type searchResult struct {
 	Label string `json:"label"`
 }
 
-// An searchAnswer is what the client gives for a query, and the scripts it loaded for
-// the results that are seen first.
+// A searchAnswer has the results of a query, and the scripts that the client loaded for the first results.
 type searchAnswer struct {
 	First     []string       `json:"first"`
 	Results   []searchResult `json:"results"`
@@ -61,8 +60,7 @@ type searchAnswer struct {
 	Corrected [][2]string    `json:"corrected"`
 }
 
-// clientOutput is what the client makes of texts and queries: the words of each text
-// with their stems, and the answers.
+// clientOutput has the words and stems of each text, and the answer to each query.
 type clientOutput struct {
 	Words, Stems [][]string
 	Answers      []searchAnswer
@@ -90,7 +88,7 @@ func readJSON(t testing.TB, name string, into any) {
 	}
 }
 
-// Index is the index of the table's units.
+// Index returns the index of the table's units.
 func (table *searchCases) Index() *search.Index {
 	pages := map[int][]*search.Unit{}
 	for i, u := range table.Units {
@@ -106,7 +104,7 @@ func (table *searchCases) Index() *search.Index {
 	return index
 }
 
-// Check compares results with what is wanted.
+// Check compares results with the expected ones.
 func (c ranking) Check(t testing.TB, results []searchResult) {
 	t.Helper()
 	got := []string{}
@@ -122,9 +120,8 @@ func (c ranking) Check(t testing.TB, results []searchResult) {
 	}
 }
 
-// runNode answers queries with a client's script over the shards of an index, and
-// cuts texts into words. Without node the test is skipped, or fails where
-// ATELIER_REQUIRE_ALL=1.
+// runNode runs the client in Node.js to answer queries and split texts into words. Without Node.js, it skips
+// the test, or fails it if ATELIER_REQUIRE_ALL=1.
 func runNode(t testing.TB, client []byte, shards []search.Shard, harness string, texts, queries []string) clientOutput {
 	t.Helper()
 	node, err := exec.LookPath("node")
@@ -149,7 +146,7 @@ func runNode(t testing.TB, client []byte, shards []search.Shard, harness string,
 		t.Fatal(err)
 	}
 	var stderr bytes.Buffer
-	// Each query has a context of its own, which ends before code is optimized.
+	// Each query has its own context, which ends too soon to benefit from optimization.
 	command := exec.Command(node, "--no-opt", harness, filepath.Join(dir, "search.js"), dir)
 	command.Stdin, command.Stderr = bytes.NewReader(input), &stderr
 	output, err := command.Output()
@@ -174,7 +171,7 @@ func TestWords(t *testing.T) {
 	}
 }
 
-// TestShards holds that shards do not depend on anything but the units.
+// TestShards checks that shards do not depend on anything but the units.
 func TestShards(t *testing.T) {
 	cases := readCases(t, "search/testdata/cases.json")
 	first := slices.Collect(cases.Index().Shards())

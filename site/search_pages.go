@@ -24,8 +24,7 @@ var rankScript string
 //go:embed client/box.js
 var boxScript string
 
-// searchFiles adds the documents outside of domains to the index. Then it gives the scripts of
-// the search to a sink.
+// searchFiles adds the documents outside of domains to the index, and then writes the search scripts.
 func (s *builder) searchFiles(index *search.Index, sink Sink) error {
 	s.addDocuments(index, s.otherDocuments()...)
 	for shard := range index.Shards() {
@@ -42,7 +41,7 @@ func (s *builder) searchFiles(index *search.Index, sink Sink) error {
 
 func shardURL(s search.Shard) string { return corpus.SearchShards + s.Name + ".js" }
 
-// clientScript is the client as one small script.
+// clientScript returns the minified search client.
 var clientScript = sync.OnceValues(func() ([]byte, error) {
 	var out bytes.Buffer
 	if err := js.Minify(minify.New(), &out, strings.NewReader(rankScript+boxScript), nil); err != nil {
@@ -51,14 +50,14 @@ var clientScript = sync.OnceValues(func() ([]byte, error) {
 	return out.Bytes(), nil
 })
 
-// searchPage is the page of the search; the script fills in the results.
+// searchPage returns the search page. The client fills in the results.
 func (s *builder) searchPage() view {
 	f := s.frame(corpus.SearchPage, "search", "Search", "")
 	f.Description, f.Scripts = "Search the rules, what breaks them, and the documents that apply them.", []string{"search.js"}
 	return f
 }
 
-// An indexPage lists by name everything that has one.
+// An indexPage is a page of the index from A to Z.
 type indexPage struct {
 	*frame
 	// Initials lead to the first entry of each letter, which can be on another page.
@@ -121,8 +120,7 @@ func (s *builder) indexEntries() []indexEntry {
 	return out
 }
 
-// compareNumbered orders texts with the numbers in them by size: "a-2" stands
-// before "a-10".
+// compareNumbered compares strings in natural order, so "a-2" comes before "a-10".
 func compareNumbered(a, b string) int {
 	const digits = "0123456789"
 	for a != "" && b != "" {
@@ -143,8 +141,7 @@ func compareNumbered(a, b string) int {
 	return cmp.Compare(len(a), len(b))
 }
 
-// initial is the letter that a name is listed under; names that start with a
-// digit stand together.
+// initial returns the letter that a name is listed under, or "0–9".
 func initial(key string) string {
 	if r, _ := utf8.DecodeRuneInString(key); unicode.IsLetter(r) {
 		return string(unicode.ToUpper(r))

@@ -20,7 +20,7 @@ import (
 	"atelier/site/search"
 )
 
-// ownIndex is the index of this repository, and the bytes of its text.
+// ownIndex returns the index of this repository and the size of its text.
 func ownIndex(t *testing.T) (*search.Index, int) {
 	t.Helper()
 	x, err := ownIndexOnce()
@@ -52,7 +52,7 @@ var ownIndexOnce = sync.OnceValues(func() (measuredIndex, error) {
 	return measuredIndex{s.searchIndex(), text}, nil
 })
 
-// A judgement says which places answer a query; * stands for anything.
+// A judgement lists the URLs that answer a query. * is a wildcard.
 type judgement struct {
 	Kind  string   `json:"kind"`
 	Query string   `json:"query"`
@@ -76,7 +76,7 @@ func runClient(t *testing.T, x *search.Index, texts, queries []string) clientOut
 	return runNode(t, client, slices.Collect(x.Shards()), "search/testdata/client.js", texts, queries)
 }
 
-// TestClientCases holds the client to the table of cases.
+// TestClientCases runs the shared cases against the client.
 func TestClientCases(t *testing.T) {
 	table := readCases(t, "search/testdata/cases.json")
 	var texts, queries []string
@@ -100,8 +100,7 @@ func TestClientCases(t *testing.T) {
 	}
 }
 
-// TestEqualWords holds the client to the words of the Go code, on all text of this
-// repository.
+// TestEqualWords checks that the client and the Go code split this repository's text into the same words.
 func TestEqualWords(t *testing.T) {
 	c, err := corpus.Load(context.Background(), own(), config.Default())
 	if err != nil {
@@ -119,7 +118,7 @@ func TestEqualWords(t *testing.T) {
 	}
 }
 
-// TestStems holds that the client joins the inflections of a word.
+// TestStems checks that the inflections of a word have the same stem.
 func TestStems(t *testing.T) {
 	cases := readCases(t, "search/testdata/cases.json").Stems
 	var texts []string
@@ -142,13 +141,12 @@ func (j judgement) answeredBy(url string) bool {
 	})
 }
 
-// rank is the place of the first right result, from 1, or 0.
+// rank returns the position of the first correct result, starting at 1, or 0 if there is none.
 func (j judgement) rank(results []searchResult) int {
 	return slices.IndexFunc(results, func(r searchResult) bool { return j.answeredBy(r.URL) }) + 1
 }
 
-// TestJudgedQueries asks the client the judged queries of this repository's
-// corpus, and measures what an answer loads.
+// TestJudgedQueries runs the judged queries against this repository, and measures how much data they load.
 func TestJudgedQueries(t *testing.T) {
 	x, _ := ownIndex(t)
 	judged := judgements(t)
@@ -186,7 +184,7 @@ func TestJudgedQueries(t *testing.T) {
 	measureAnswers(t, x, queries, answers)
 }
 
-// measureAnswers holds what the first results of each query load to its budget.
+// measureAnswers checks that the data for each query's first results is within the budget.
 func measureAnswers(t *testing.T, x *search.Index, queries []string, answers []searchAnswer) {
 	t.Helper()
 	sizes := map[string]int{}
@@ -232,7 +230,7 @@ func TestSearchBudgets(t *testing.T) {
 func gzipped(data []byte) int {
 	var b bytes.Buffer
 	w := gzip.NewWriter(&b)
-	_, _ = w.Write(data) // a buffer takes everything
+	_, _ = w.Write(data) // writing to a buffer can't fail
 	_ = w.Close()
 	return b.Len()
 }
@@ -276,7 +274,7 @@ func TestResultsExist(t *testing.T) {
 	}
 }
 
-// TestIndexPage holds that the index from A to Z has every name once.
+// TestIndexPage checks that the index from A to Z has every name once.
 func TestIndexPage(t *testing.T) {
 	index := pageOf(t, build(t, archive(small)), "index-az.html")
 	for text, href := range map[string]string{
@@ -294,7 +292,7 @@ func TestIndexPage(t *testing.T) {
 	}
 }
 
-// TestIndexCounts holds that the index has ids by their numbers.
+// TestIndexCounts checks that the index sorts ids numerically.
 func TestIndexCounts(t *testing.T) {
 	index := pageOf(t, ownSite(t), "index-az.html")
 	last, seen := 0, 0
@@ -319,8 +317,7 @@ func TestIndexCounts(t *testing.T) {
 	}
 }
 
-// TestRenderSearch holds that a preview gives the scripts of the search one by
-// one as a build writes them.
+// TestRenderSearch checks that the preview serves the same search scripts as a build.
 func TestRenderSearch(t *testing.T) {
 	c, err := corpus.Load(context.Background(), archive(small), config.Default())
 	if err != nil {

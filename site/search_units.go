@@ -11,12 +11,10 @@ import (
 	"atelier/site/search"
 )
 
-// The index has this much of a violation, and of the text of other units: a result
-// shows the part of it around the words that were found.
+// The maximum lengths of a violation's label and of an excerpt. Results show the part around the match.
 const labelBytes, excerptBytes = 200, 400
 
-// newSearch starts the index of the search. Documents are added in reading order, and the core
-// document is the first one.
+// newSearch creates the search index. Documents are added in reading order, starting with the core document.
 func (s *builder) newSearch() *search.Index {
 	index := search.New(s.options.Synonyms)
 	if s.corpus.Core != nil {
@@ -33,7 +31,7 @@ func (s *builder) addDomains(index *search.Index, domains []*corpus.Domain) {
 
 func (s *builder) addDocuments(index *search.Index, docs ...*corpus.Document) {
 	for _, d := range docs {
-		url := escapePath(s.documentURL(d)) // a file name can contain a line end or “#”
+		url := escapePath(s.documentURL(d)) // a file name can contain a newline or “#”
 		index.Add(search.Page{URL: url, Title: nameIn(d), Place: s.searchPlace(d)}, s.documentUnits(d))
 	}
 }
@@ -46,7 +44,7 @@ func (s *builder) searchIndex() *search.Index {
 	return index
 }
 
-// searchPlace says what a document belongs to, or returns "".
+// searchPlace returns the title of a document's domain, "Core", or "".
 func (s *builder) searchPlace(d *corpus.Document) string {
 	switch {
 	case d.Domain != nil:
@@ -62,8 +60,7 @@ type unitBuilder struct {
 	s     *builder
 	doc   *corpus.Document
 	units []*search.Unit
-	// bySection are the units of headings, the nil one that of the document;
-	// byRow those of table rows.
+	// bySection[nil] is the unit of the document itself.
 	bySection map[*parse.Section]*search.Unit
 	byRow     map[*parse.Row]*search.Unit
 	quiet     map[*parse.Block]bool // cells that are not searched
@@ -85,8 +82,7 @@ func (b *unitBuilder) add(u search.Unit) *search.Unit {
 	return &u
 }
 
-// document adds the unit of the page itself. Its ids are its path in the
-// forms that documents cite it by.
+// document adds the unit for the page itself. Its ids are the different ways to cite its path.
 func (b *unitBuilder) document() {
 	d := b.doc
 	name := strings.TrimSuffix(d.Path, path.Ext(d.Path))
@@ -102,8 +98,7 @@ func (b *unitBuilder) document() {
 	b.bySection[nil] = b.add(search.Unit{Kind: search.Document, Label: documentTitle(d), IDs: ids, Title: title})
 }
 
-// sections adds a unit for each heading: that of a principle or core leads to
-// its own page.
+// sections adds a unit for each heading. Principles and core principles link to their own pages.
 func (b *unitBuilder) sections() {
 	var above []*parse.Section
 	for _, sec := range b.doc.Sections {
@@ -127,7 +122,7 @@ func (b *unitBuilder) sections() {
 	}
 }
 
-// headings are what a unit stands under: its page, its domain, the headings above.
+// headings returns the titles of the page, the domain, and the enclosing sections.
 func (b *unitBuilder) headings(above []*parse.Section) string {
 	words := []string{shortTitle(b.doc)}
 	if b.doc.Domain != nil {
@@ -139,7 +134,7 @@ func (b *unitBuilder) headings(above []*parse.Section) string {
 	return strings.Join(words, " ")
 }
 
-// define makes the unit of a heading that of what it defines.
+// define updates the unit of a heading that defines a principle or core principle.
 func (b *unitBuilder) define(u *search.Unit, sec *parse.Section) {
 	if d := b.doc.Domain; d != nil && b.doc == d.First {
 		for _, p := range d.Principles {
@@ -149,7 +144,7 @@ func (b *unitBuilder) define(u *search.Unit, sec *parse.Section) {
 				u.IDs = []string{p.ID(), d.Short + "/" + p.ID(), d.Name + "/" + p.ID(), d.Path + "/" + p.ID()}
 				if p.Row != nil {
 					b.quiet[p.Row.Cells[0]] = true
-					b.byRow[p.Row.Row] = u // its words stand here, not in the table's section
+					b.byRow[p.Row.Row] = u // keeps the row out of the table's section
 				}
 			}
 		}
@@ -162,8 +157,7 @@ func (b *unitBuilder) define(u *search.Unit, sec *parse.Section) {
 	}
 }
 
-// rows adds the rows that say something of their own: violations,
-// anti-patterns and entries of registers.
+// rows adds units for violations, anti-patterns, and register entries.
 func (b *unitBuilder) rows() {
 	address := func(row *parse.Row) string {
 		if id := b.s.rowID(b.doc, row.Span.Start); id != "" {
@@ -187,8 +181,7 @@ func (b *unitBuilder) rows() {
 		if len(titles) > 0 {
 			u.Excerpt = "Breaks the rule “" + strings.Join(titles, "” and “") + "”"
 		}
-		// The cell of the principles repeats their titles: it is told by their
-		// numbers, and is no text of its own.
+		// Index only the numbers of the breached principles, because the cell just repeats their titles.
 		u.Body = strings.Join(breaches, ", ")
 		b.byRow[v.Row] = b.add(u)
 		if len(v.Cells) > 1 {
@@ -212,7 +205,7 @@ func (b *unitBuilder) rows() {
 	}
 }
 
-// domainOf is the title of the domain of an anti-pattern, or "".
+// domainOf returns the title of an anti-pattern's domain, or "".
 func (s *builder) domainOf(a *corpus.AntiPattern) string {
 	if a.Domain == nil {
 		return ""
@@ -220,8 +213,7 @@ func (s *builder) domainOf(a *corpus.AntiPattern) string {
 	return domainTitle(a.Domain)
 }
 
-// named is the text of a block with the names of documents instead of their paths, as
-// its page shows it.
+// named returns the text of a block as its page shows it, with document names instead of paths.
 func (s *builder) named(block *parse.Block, references []*corpus.Reference) string {
 	var out strings.Builder
 	text, at := block.Prose.Text, 0
@@ -234,9 +226,7 @@ func (s *builder) named(block *parse.Block, references []*corpus.Reference) stri
 	return out.String() + text[at:]
 }
 
-// terms are the words of a paragraph that say what its section is about: those that the
-// author emphasized, such as a term with its definition, and the symptoms of a broken
-// rule, which people search for.
+// terms returns the keywords of a paragraph: emphasized words, or the symptoms of a broken rule.
 func (b *unitBuilder) terms(block *parse.Block) string {
 	if symptoms, ok := strings.CutPrefix(block.Prose.Text, "Symptoms:"); ok {
 		return symptoms
@@ -250,7 +240,7 @@ func (b *unitBuilder) terms(block *parse.Block) string {
 	return out.String()
 }
 
-// text gives each block of prose and each piece of code to the unit it stands in.
+// text adds each block of prose or code to its unit.
 func (b *unitBuilder) text() {
 	rowOf := map[*parse.Block]*search.Unit{}
 	for row, u := range b.byRow {

@@ -1,6 +1,5 @@
-// Package site renders a corpus as a static site: flat HTML pages with relative
-// links, one stylesheet, no script that reading needs. The same corpus gives
-// the same bytes on every machine.
+// Package site renders a corpus as a static site. Pages have relative links and are readable without
+// JavaScript. The output is the same on every machine.
 package site
 
 import (
@@ -41,42 +40,37 @@ var templates = sync.OnceValue(func() *template.Template {
 //go:embed assets
 var assetFiles embed.FS
 
-// A Sink takes a file of the site, whose content write gives it. Several goroutines call a
-// sink at the same time.
+// A Sink receives a file of the site, and calls write to get its content. It must be safe for concurrent use.
 type Sink func(path string, write func(io.Writer) error) error
 
-// Options are the choices of a build.
+// Options configure a build.
 type Options struct {
-	// Title names the site; the default is "Principles", and for a tree without
-	// any that of its index or "Documents".
+	// Title defaults to "Principles". Without principles, the default is the index's title or "Documents".
 	Title string
 	// Findings are shown on the pages of their documents.
 	Findings []*diag.Diagnostic
-	// URL is the address at which the site will stand, "" where it is not
-	// known: canonical links, the site map and the feed need it.
+	// URL is the public URL of the site, or "". Canonical links, the sitemap, and the feed need it.
 	URL string
-	// Repository is the web address of the repository that holds the corpus,
-	// or "", and Folder the folder of the corpus in it, "" or ending in "/".
+	// Repository is the web URL of the repository, or "". Folder is the path of the corpus in the repository, and
+	// is empty or ends with "/".
 	Repository, Folder string
-	// Changes are the last changes of documents by path, as far as they are
-	// known.
+	// Changes has the last known change of each document, by path.
 	Changes map[string]Change
 	// Weeks are the changes in meaning, the newest week first.
 	Weeks []Week
-	// Synonyms are further names for words in the search, by what people type.
+	// Synonyms maps search terms to additional synonyms.
 	Synonyms map[string][]string
-	// Progress is told how many of all pages are rendered; it may be called
-	// from several goroutines at once.
+	// Progress receives the number of rendered pages. It must be safe for concurrent use.
 	Progress func(done, total int)
 }
 
-// A Change is the commit that changed a document last.
+// A Change is the last commit that changed a document.
 type Change struct {
 	Time   time.Time
 	Commit string
 }
 
-// builder makes the pages of one build.
+// A builder renders the pages of one build.
 type builder struct {
 	*plan
 	findings map[string][]*diag.Diagnostic // by document
@@ -84,7 +78,7 @@ type builder struct {
 	held *sync.Map
 }
 
-// plan is what pages share, whatever was found.
+// A plan has the data that pages share. It doesn't depend on findings.
 type plan struct {
 	corpus     *corpus.Corpus
 	options    Options
@@ -93,8 +87,7 @@ type plan struct {
 	index      corpus.IndexPages
 	principles []*corpus.Principle           // of all domains
 	byFolder   map[string][]*corpus.Document // documents outside of domains, by the folder of their pages
-	// What one page or another needs is made when it is asked for first, since
-	// a preview renders one page of a plan.
+	// These values are computed on first use, because a preview often renders only one page.
 	outlines   map[*corpus.Document]func() *outline
 	identified map[*corpus.Document]func() *identified
 	meeting    func() map[string][]*corpus.Document
@@ -107,11 +100,10 @@ type plan struct {
 	shells     sync.Map // by shellKey
 }
 
-// A page is one page before it is rendered, or another file that is made: one
-// of render and write is set.
+// A page describes a file to generate. Either render or write is set.
 type page struct {
 	url    string
-	source string         // what it is made from, for messages
+	source string         // describes the page in messages
 	domain *corpus.Domain // whose documents must be open to render it, or nil
 	render func(*builder) view
 	write  func(*builder, io.Writer) error
@@ -121,7 +113,7 @@ type page struct {
 type finding struct {
 	Rule, Message string
 	Line          int
-	// In is the path of the document where the page is another's, else "".
+	// In is the path of the document, or "" on the document's own page.
 	In string
 }
 
@@ -130,14 +122,13 @@ type Site struct {
 	builder *builder
 	pages   []page
 	byURL   map[string]*page
-	assets  map[string]string // files of the corpus that documents show or link, by where they are put
-	// shards are the scripts of the search index, which needs no page.
+	assets  map[string]string // the source of each copied file, by output path
+	// shards returns the scripts of the search index, for the preview.
 	shards func() []search.Shard
 }
 
-// Prepare makes the plan of a site: which pages there are, and what they share.
-// Files of the corpus that documents show or link are read from fsys. Two pages
-// that would land on one path are an error.
+// Prepare plans the pages of a site. Images and other linked files are read from fsys. It returns an error if
+// two files would have the same path.
 func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	s := &builder{plan: &plan{
 		corpus: c, options: o, fsys: fsys,
@@ -209,16 +200,14 @@ func byDocument(found []*diag.Diagnostic) map[string][]*diag.Diagnostic {
 	return out
 }
 
-// WithFindings is the same site with other findings on its pages. The two share
-// what either has made.
+// WithFindings returns a copy of the site with different findings. Both sites share their caches.
 func (s *Site) WithFindings(found []*diag.Diagnostic) *Site {
 	out := *s
 	out.builder = &builder{plan: s.builder.plan, findings: byDocument(found)}
 	return &out
 }
 
-// Open opens a file of the corpus that the site copies; ok is false if the site has
-// none at that path.
+// Open opens a file that the site copies from the corpus. For other paths, ok is false.
 func (s *Site) Open(url string) (file fs.File, ok bool, err error) {
 	name, ok := s.assets[url]
 	if !ok {
@@ -231,8 +220,7 @@ func (s *Site) Open(url string) (file fs.File, ok bool, err error) {
 	return file, true, err
 }
 
-// Render gives one file of the site that is not a copy, see [Site.Open]; ok is false
-// where the site has none of that path. Pages are rendered when they are asked for.
+// Render generates one file. If the site has no such file, ok is false. For copied files, use [Site.Open].
 func (s *Site) Render(url string) (content []byte, ok bool, err error) {
 	if p, ok := s.byURL[url]; ok {
 		var b bytes.Buffer
@@ -259,15 +247,14 @@ func (s *Site) Render(url string) (content []byte, ok bool, err error) {
 	return nil, false, nil
 }
 
-// Missing is the page for an address below / at which the site has nothing.
+// Missing returns the 404 page for a site that is served at /.
 func (s *Site) Missing() ([]byte, error) {
 	var b bytes.Buffer
 	err := s.builder.missing("/", &b)
 	return b.Bytes(), err
 }
 
-// Paths are the paths of the site's pages and of the files of the corpus that it
-// copies, in no order; files of its own, which are no Markdown, are not among them.
+// Paths returns the unsorted paths of all pages and copied files, without the built-in assets.
 func (s *Site) Paths() []string {
 	out := slices.Collect(maps.Keys(s.assets))
 	for _, p := range s.pages {
@@ -283,14 +270,14 @@ func contentWriter(content []byte) func(io.Writer) error {
 	}
 }
 
-// copy copies a file of the corpus, without its content in memory.
+// copy streams a file of the corpus to w.
 func (s *Site) copy(url string, w io.Writer) error {
 	file, _, err := s.Open(url)
 	if err != nil {
 		return err
 	}
 	defer file.Close()
-	_, err = io.Copy(w, io.LimitReader(file, corpus.MaxAssetSize)) // it may grow meanwhile
+	_, err = io.Copy(w, io.LimitReader(file, corpus.MaxAssetSize)) // the file may grow during the copy
 	return err
 }
 
@@ -306,8 +293,7 @@ func (s *builder) writePage(p page, w io.Writer) (err error) {
 	return nil
 }
 
-// assets are the files of the corpus, documents aside, that documents show or
-// link, by where they are put.
+// assets maps output paths to the images and other files that documents link to.
 func (s *builder) assets() map[string]string {
 	out := map[string]string{}
 	for _, name := range s.addresses.Files() {
@@ -329,14 +315,14 @@ func (s *builder) pages() []page {
 	out := []page{{url: corpus.HomePage, source: "the home page", render: (*builder).home}}
 	for _, d := range s.corpus.Documents {
 		if s.documentURL(d) == corpus.HomePage {
-			continue // the home page begins with it
+			continue // the home page shows it
 		}
 		out = append(out, page{url: s.documentURL(d), source: d.Path, domain: d.Domain, render: func(s *builder) view { return s.document(d) }})
 	}
 	for _, d := range s.corpus.Domains {
 		for i, p := range d.Principles {
 			if d.Principle(p.Number) != p {
-				continue // a second definition of the number is a finding
+				continue // a duplicate, which the check reports
 			}
 			out = append(out, page{url: p.Page(), source: d.First.Path + " " + p.ID(), domain: d, render: func(s *builder) view { return s.principle(p, i) }})
 		}
@@ -357,8 +343,7 @@ func (s *builder) pages() []page {
 	return append(out, page{url: "404.html", source: "the 404 page", write: (*builder).hostedMissing})
 }
 
-// describeDocument is the meta description of a document: its front matter's,
-// or its first sentences.
+// describeDocument returns the description from the front matter, or else the start of the document.
 func describeDocument(d *corpus.Document) string {
 	if text, ok := d.Front.Values["description"].(string); ok {
 		return text
@@ -366,11 +351,10 @@ func describeDocument(d *corpus.Document) string {
 	return cmp.Or(shorten(d.Lead, 160), d.Title)
 }
 
-// brief is a title as other places name it. A document can name a rule thousands of
-// times, and each page lists many titles, so that a very long one would fill the disk.
+// brief limits the length of a title. Pages can repeat a title thousands of times, which could fill the disk.
 func brief(title string) string { return shorten(title, 300) }
 
-// shorten cuts text at a word before a number of bytes.
+// shorten truncates text to a number of bytes, at a word boundary if possible.
 func shorten(text string, limit int) string {
 	if len(text) <= limit {
 		return text
@@ -383,8 +367,8 @@ func shorten(text string, limit int) string {
 	return strings.TrimRight(text[:cut], ",;:.—– ") + "…"
 }
 
-// hostedMissing is the page that hosts show at every address that has none, and so
-// at any depth. If the site's own address isn't known, it is at the root of its host.
+// hostedMissing writes the 404 page. Hosts serve it at any depth, so its links start with the site's path or
+// "/".
 func (s *builder) hostedMissing(w io.Writer) error {
 	root := "/"
 	if address, err := url.Parse(s.options.URL); err == nil && strings.HasPrefix(address.Path, "/") {
@@ -393,14 +377,14 @@ func (s *builder) hostedMissing(w io.Writer) error {
 	return s.missing(root, w)
 }
 
-// missing is the 404 page of a site below root.
+// missing writes the 404 page of a site that is served at root.
 func (s *builder) missing(root string, w io.Writer) error {
 	f := s.frame(root+corpus.NotFoundPage, "missing", "Not found", "")
 	f.Description = "This page doesn't exist."
 	return s.render(f, w)
 }
 
-// Broken reports whether findings have an error, which the site shows.
+// Broken reports whether any finding is an error.
 func Broken(found []*diag.Diagnostic) bool {
 	return slices.ContainsFunc(found, func(d *diag.Diagnostic) bool { return d.Severity == diag.Error })
 }

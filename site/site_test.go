@@ -64,7 +64,7 @@ var ownOnce = sync.OnceValues(func() ([]File, error) {
 	return Build(c, own(), Options{Findings: check.Run(c, rules.All())})
 })
 
-// archive is the file system of a txtar text.
+// archive returns the file system of a txtar text.
 func archive(text string) fs.FS {
 	fsys := fstest.MapFS{}
 	for _, f := range txtar.Parse([]byte(text)).Files {
@@ -73,7 +73,7 @@ func archive(text string) fs.FS {
 	return fsys
 }
 
-// a crawled page: its ids and its links.
+// crawled has the ids and links of a page.
 type crawled struct {
 	ids   map[string]int
 	links []string
@@ -109,8 +109,7 @@ func parsePage(t testing.TB, content []byte) *crawled {
 	return p
 }
 
-// TestCrawl follows every link and fragment of this repository's own site, as it
-// lies at the root and in a sub-folder.
+// TestCrawl follows every link and fragment of this repository's site, at the root and in a subdirectory.
 func TestCrawl(t *testing.T) {
 	t.Run("at the root", func(t *testing.T) { crawl(t, ownSite(t), "") })
 	t.Run("below /a/b/", func(t *testing.T) {
@@ -163,7 +162,7 @@ func crawl(t *testing.T, files []File, base string) {
 			if u.Scheme != "" || u.Host != "" {
 				continue
 			}
-			// What a host shows at every depth has other links than all other pages.
+			// The 404 page uses absolute links.
 			anywhere := name == base+"404.html" && u.Path != ""
 			if strings.HasPrefix(u.Path, "/") != anywhere {
 				t.Errorf("%s: the link %q has the wrong beginning", name, link)
@@ -190,7 +189,7 @@ func crawl(t *testing.T, files []File, base string) {
 	}
 }
 
-// shuffledFS lists folders in another order each time.
+// shuffledFS lists folders in a different order each time.
 type shuffledFS struct {
 	fs.FS
 	random *rand.Rand
@@ -202,9 +201,8 @@ func (s shuffledFS) ReadDir(name string) ([]fs.DirEntry, error) {
 	return entries, err
 }
 
-// TestDeterministic builds twice, the second time with one processor and from
-// folders that are listed in no order. Builds at different places, and with eight
-// processors, are compared by the command's TestBuildsAreIdentical.
+// TestDeterministic builds twice, the second time with one CPU and shuffled folders. TestBuildsAreIdentical in
+// cmd/atelier compares builds in different folders and with eight CPUs.
 func TestDeterministic(t *testing.T) {
 	first := ownSite(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
@@ -219,8 +217,7 @@ func TestDeterministic(t *testing.T) {
 	}
 }
 
-// find is the first node that fits every part of a simple selector: a tag name,
-// .class and [attribute=value].
+// find searches for nodes by tag name and attributes.
 func find(root *html.Node, tag, attribute, value string) []*html.Node {
 	var out []*html.Node
 	for n := range root.Descendants() {

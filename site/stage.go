@@ -13,16 +13,14 @@ import (
 	"atelier/internal/source"
 )
 
-// A stage is the folder beside an output folder in which a site is written. It
-// is locked while its build lives, so that other builds can tell it from what a
-// killed build left.
+// A stage is a temporary folder next to the output folder. A build locks its stage, so that other builds can
+// distinguish it from the leftovers of a killed build.
 type stage struct {
 	path string
-	lock *os.File // nil where folders cannot be locked
+	lock *os.File // nil if folders can't be locked
 }
 
-// oldSuffix ends the name under which an old site waits, where two folders
-// cannot change places in one step, until the new one is in place.
+// oldSuffix marks the backup of the old site on systems that can't swap folders atomically.
 const oldSuffix = ".old"
 
 // ErrTaken is returned if another program has locked a folder.
@@ -30,13 +28,12 @@ var ErrTaken = errors.New("another build is removing the folder")
 
 var errNoLocks = errors.New("folders cannot be locked here")
 
-// abandoned is the age at which the stage of a build is left for certain, where
-// folders cannot be locked.
+// abandoned is the age at which a stage counts as a leftover if folders can't be locked.
 const abandoned = time.Hour
 
-// newStage makes a folder beside dir.
+// newStage creates and locks a stage next to dir.
 func newStage(dir string) (*stage, error) {
-	const attempts = 10 // a build that cleans up may take the folder before it is locked
+	const attempts = 10 // another build may remove the folder before it is locked
 	var err error
 	for range attempts {
 		s := &stage{path: stagePrefix(dir) + fmt.Sprintf("%016x", rand.Uint64())}
@@ -50,8 +47,7 @@ func newStage(dir string) (*stage, error) {
 	return nil, err
 }
 
-// remove takes away what stands under the stage's name: the unfinished site, or
-// the old one that changed places with it.
+// remove deletes the stage, which contains either the unfinished site or the old one.
 func (s *stage) remove() {
 	removeSite(s.path)
 	if s.lock != nil {
@@ -65,10 +61,9 @@ func stagePrefix(dir string) string {
 
 var stageName = regexp.MustCompile(`^[0-9a-f]{16}(\.old)?$`)
 
-// clean removes what killed builds left beside dir. An old site that waits while
-// there is none in its place is put back.
+// clean removes the leftovers of killed builds next to dir. If dir is missing, it restores the backup.
 func clean(dir string) {
-	entries, _ := os.ReadDir(filepath.Dir(dir)) // what cannot be listed stays
+	entries, _ := os.ReadDir(filepath.Dir(dir)) // cleaning up is optional
 	for _, e := range entries {
 		name := filepath.Join(filepath.Dir(dir), e.Name())
 		suffix, ok := strings.CutPrefix(name, stagePrefix(dir))
@@ -88,8 +83,7 @@ func clean(dir string) {
 	}
 }
 
-// takeOver reports whether a folder was left by a killed build, and keeps others
-// from it until it is released. An old site belongs to the build of its stage.
+// takeOver locks a folder if a killed build left it behind. A backup uses the lock of its stage.
 func takeOver(name string) (release func(), ok bool) {
 	of, isOld := strings.CutSuffix(name, oldSuffix)
 	if !exists(of) {
@@ -106,16 +100,13 @@ func takeOver(name string) (release func(), ok bool) {
 	return nil, false
 }
 
-// siteOrEmpty reports whether a folder is a site, or one that a build made and
-// wrote nothing to yet.
+// siteOrEmpty reports whether a folder contains a site or is empty.
 func siteOrEmpty(name string) bool {
 	entries, err := os.ReadDir(name)
 	return err == nil && (len(entries) == 0 || exists(filepath.Join(name, MarkerFile)))
 }
 
-// removeSite removes the folder of a site, its marker last: what is left when
-// that is cut short is still known to be a site's. A folder that cannot be
-// removed is left for the next build.
+// removeSite deletes the marker file last, so that the next build can recognize and remove any leftovers.
 func removeSite(name string) {
 	entries, _ := os.ReadDir(name)
 	source.InParallel(entries, func(_ int, e os.DirEntry) {

@@ -8,10 +8,10 @@ import (
 	"atelier/internal/corpus"
 )
 
-// A strip shows which core principles something rests on: a cell for each.
+// A strip shows the core principles behind a rule or domain, with one cell per core principle.
 type strip struct{ Class, Label string }
 
-// mostCells is the most core principles that a strip has cells for.
+// mostCells is the maximum number of cells in a strip.
 const mostCells = 8
 
 // hasStrips reports whether the corpus has core principles that a strip can show.
@@ -19,8 +19,7 @@ func (s *plan) hasStrips() bool {
 	return len(s.corpus.Cores) > 0 && len(s.corpus.Cores) <= mostCells && s.corpus.Cores[len(s.corpus.Cores)-1].Number <= mostCells
 }
 
-// strip is the strip of a principle: the first core principle filled, the others
-// outlined.
+// strip returns the strip of a principle. The primary cell is filled, and the others are outlined.
 func (s *plan) strip(p *corpus.Principle) strip {
 	var cells, names []string
 	for i, n := range p.CoreNumbers() {
@@ -41,7 +40,7 @@ func cellClass(i int) string {
 	return "o"
 }
 
-// coreName is the id of a core principle with its title.
+// coreName returns the id of a core principle with its title.
 func (s *plan) coreName(number int) string {
 	if core := s.corpus.CoreByNumber(number); core != nil && core.Title != "" {
 		return core.ID() + " " + brief(core.Title)
@@ -49,8 +48,7 @@ func (s *plan) coreName(number int) string {
 	return fmt.Sprintf("C%d", number)
 }
 
-// domainStrip is the strip of a domain: its strongest core principles, and those that
-// have at least half as many rules.
+// domainStrip marks a domain's most used core principles, and any that have at least half as many rules.
 func (s *plan) domainStrip(d *corpus.Domain) strip {
 	if !s.hasStrips() {
 		return strip{}
@@ -75,7 +73,7 @@ func (s *plan) domainStrip(d *corpus.Domain) strip {
 	return strip{Class: strings.Join(cells, " ")}
 }
 
-// card is what a link to a principle shows on hover: attributes for the script.
+// card returns the data attributes for a principle's hover card.
 func (s *plan) card(p *corpus.Principle) template.HTMLAttr {
 	card, ok := s.cards.Load(p)
 	if !ok {

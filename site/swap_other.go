@@ -2,5 +2,5 @@
 
 package site
 
-// swap puts the staged folder in the place of dir.
+// swap replaces dir with the stage.
 func swap(stage, dir string) error { return replaceByRename(stage, dir) }

@@ -11,8 +11,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// trapCorpus is one page of every heading that other tools give a wrong anchor,
-// and of every text that they take for something else.
+// trapCorpus has headings and text that other tools get wrong.
 const trapCorpus = `
 -- domains/sample/first-principles.md --
 ---
@@ -120,7 +119,7 @@ func traps(t *testing.T, name string) *html.Node {
 	return pageOf(t, build(t, archive(trapCorpus)), name)
 }
 
-// hrefs are the addresses that the page links, by the text that links them.
+// hrefs returns the links of a page, by their text.
 func hrefs(page *html.Node) map[string]string {
 	out := map[string]string{}
 	for _, a := range find(page, "a", "", "") {
@@ -136,7 +135,7 @@ func hrefs(page *html.Node) map[string]string {
 	return out
 }
 
-// TestAnchorsOfTraps holds that the page has the ids that the checker knows, and
+// TestAnchorsOfTraps checks that the page has the ids that the checker knows, and
 // that every link to one of them works.
 func TestAnchorsOfTraps(t *testing.T) {
 	c, err := corpus.Load(t.Context(), archive(trapCorpus), config.Default())
@@ -169,7 +168,7 @@ func TestAnchorsOfTraps(t *testing.T) {
 	}
 }
 
-// TestTextOfTraps holds what the page shows of text that other tools read wrongly.
+// TestTextOfTraps checks the rendering of text that other tools misread.
 func TestTextOfTraps(t *testing.T) {
 	page := traps(t, "domains/sample/text/readme.html")
 	for _, id := range []string{"no-heading", "none", "indented", "unclosed"} {

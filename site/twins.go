@@ -10,7 +10,7 @@ import (
 	"atelier/internal/review"
 )
 
-// sourceText is a document's Markdown without its front matter, except for the title.
+// sourceText returns a document's Markdown without its front matter, except for the title.
 func (s *builder) sourceText(d *corpus.Document) string {
 	text := strings.TrimLeft(d.File.From(d.Front.Span.End), "\n")
 	if _, untitled := titleOf(d); untitled && d.Title != "" {
@@ -19,8 +19,7 @@ func (s *builder) sourceText(d *corpus.Document) string {
 	return text
 }
 
-// twins are the pages as Markdown, for programs that read: documents as they are
-// written, and the principles and cores with what the corpus says of them.
+// twins lists the Markdown versions of documents, principles, core principles, and the checklist.
 func (s *builder) twins() []page {
 	var out []page
 	add := func(in *corpus.Domain, url, source string, text func(*builder) string) {
@@ -50,8 +49,7 @@ func writeText(w io.Writer, text string) error {
 	return err
 }
 
-// checklistText is the checklist with links to what the site has: principles as
-// Markdown, and rows of tables on the pages that they stand in.
+// checklistText writes the checklist as Markdown, with links to the principles and table rows on the site.
 func (s *builder) checklistText(w io.Writer) error {
 	url := s.index.Checklists
 	list := review.List{Items: s.items(), Places: &review.Places{
@@ -102,8 +100,7 @@ func (s *builder) coreText(core *corpus.Core) string {
 	return b.String()
 }
 
-// llms is the site's index for language models, in the form of llmstxt.org: a
-// title, a summary, and lists of links with what they hold.
+// llms writes the index for language models in the llmstxt.org format.
 func (s *builder) llms(w io.Writer) error {
 	var b strings.Builder
 	principles := len(s.principles)
@@ -137,8 +134,7 @@ func (s *builder) llms(w io.Writer) error {
 	return writeText(w, b.String())
 }
 
-// readingOrder are the documents as one reads them: core, the domains in their
-// order, then everything else by path.
+// readingOrder returns the core document, then the documents of each domain, then the rest by path.
 func (s *builder) readingOrder() []*corpus.Document {
 	var out []*corpus.Document
 	if s.corpus.Core != nil {
@@ -161,7 +157,7 @@ func (s *builder) otherDocuments() []*corpus.Document {
 	return out
 }
 
-// llmsFull is every document in one file.
+// llmsFull writes all documents into one file.
 func (s *builder) llmsFull(w io.Writer) error {
 	between := ""
 	for _, d := range s.readingOrder() {
@@ -174,10 +170,9 @@ func (s *builder) llmsFull(w io.Writer) error {
 	return writeText(w, "\n")
 }
 
-// modelURLs says where on the site things of the model are.
+// modelURLs has the URLs for the objects in the model.
 type modelURLs struct {
-	// Documents are by path; principles by name ("messaging P4"); cores,
-	// anti-patterns and register ids by id.
+	// Documents are keyed by path, principles by name ("messaging P4"), and the rest by id.
 	Documents    map[string]string `json:"documents"`
 	Principles   map[string]string `json:"principles"`
 	Cores        map[string]string `json:"cores"`
@@ -185,8 +180,7 @@ type modelURLs struct {
 	IDs          map[string]string `json:"ids"`
 }
 
-// model is the linked corpus as data, as `atelier model` prints it, with the
-// addresses of pages relative to the site's root.
+// model writes the output of `atelier model`, plus the URLs of pages relative to the site's root.
 func (s *builder) model(ctx context.Context, w io.Writer) error {
 	urls := modelURLs{map[string]string{}, map[string]string{}, map[string]string{}, map[string]string{}, map[string]string{}}
 	for _, d := range s.corpus.Documents {

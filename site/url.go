@@ -8,22 +8,20 @@ import (
 	"atelier/internal/corpus"
 )
 
-// URLs are flat paths below the site's root, such as
-// "domains/messaging/queues.html". Every link is relative, so that the site
-// works from disk and below any folder.
+// URLs are paths from the site's root, such as "domains/messaging/queues.html". Every link is relative, so the
+// site works from disk and in any subdirectory.
 
-// documentURL is the page of a document.
+// documentURL returns the page of a document.
 func (s *plan) documentURL(d *corpus.Document) string { return s.addresses.Document(d) }
 
-// relative is the link from one page to another, with an optional fragment. Where
-// from begins with a slash, it is shown at any depth: links from it begin with its
-// folder, which is written as addresses are.
+// relative returns the link from one page to another, with an optional fragment. For the 404 page, from is an
+// escaped path that starts with a slash, and the link starts with its folder.
 func relative(from, to, fragment string) string {
 	link := ""
 	if strings.HasPrefix(from, "/") {
 		link = rootOf(from) + strings.TrimPrefix(escapePath(to), "./")
 	} else if from != to {
-		common := 0 // where the folders that they share end
+		common := 0 // the length of the shared folder prefix
 		for i := 0; i < min(len(from), len(to)) && from[i] == to[i]; i++ {
 			if from[i] == '/' {
 				common = i + 1
@@ -40,7 +38,7 @@ func relative(from, to, fragment string) string {
 	return link
 }
 
-// rootOf is what leads from a page to the site's root, "" or ending in a slash.
+// rootOf returns the path from a page to the site's root. The path is empty or ends with a slash.
 func rootOf(url string) string {
 	if strings.HasPrefix(url, "/") {
 		return url[:strings.LastIndexByte(url, '/')+1]
@@ -48,11 +46,10 @@ func rootOf(url string) string {
 	return strings.Repeat("../", strings.Count(url, "/"))
 }
 
-// escapePath percent-encodes each part of a path. A first part that holds a
-// colon would read as a scheme.
+// escapePath percent-encodes each part of a path. It adds "./" if the first part would look like a scheme.
 func escapePath(p string) string {
 	if strings.IndexFunc(p, mayEscape) < 0 {
-		return p // most paths: every page links to some hundred
+		return p // the common case
 	}
 	parts := strings.Split(p, "/")
 	for i, part := range parts {
@@ -70,8 +67,7 @@ func mayEscape(r rune) bool {
 	return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '-' || r == '_' || r == '.' || r == '/')
 }
 
-// target is where a resolved reference leads on the site: the page and the
-// fragment; ok is false where it leads nowhere.
+// target returns the page and fragment for a reference. If the site doesn't have the target, ok is false.
 func (s *builder) target(ref *corpus.Reference) (page, fragment string, ok bool) {
 	switch {
 	case ref.Status != corpus.Resolved || ref.Fault == corpus.NotPublished:
@@ -82,7 +78,7 @@ func (s *builder) target(ref *corpus.Reference) (page, fragment string, ok bool)
 		return ref.Core.Page(), "", true
 	case ref.Asset:
 		page = s.addresses.File(ref.Path)
-		return page, ref.Anchor, page != "" // a path in a code span copies no file
+		return page, ref.Anchor, page != "" // files that are only named in code spans aren't copied
 	case ref.Target == nil:
 		return "", "", false
 	}
@@ -93,8 +89,7 @@ func (s *builder) target(ref *corpus.Reference) (page, fragment string, ok bool)
 	return s.documentURL(ref.Target), fragment, true
 }
 
-// repositoryURL is where the repository shows a file of the corpus, "" if its address
-// is not known. view is blob or edit.
+// repositoryURL returns the web URL of a file in the repository, or "". view is "blob" or "edit".
 func (s *builder) repositoryURL(view, name string) string {
 	repository, part := s.repository()
 	if repository == "" {
@@ -103,8 +98,7 @@ func (s *builder) repositoryURL(view, name string) string {
 	return repository + part + view + "/HEAD/" + strings.TrimPrefix(escapePath(s.options.Folder+name), "./")
 }
 
-// repository is the address of the repository, "" if it is not known, and what follows
-// it in the addresses of its pages.
+// repository returns the URL of the repository or "", and the separator that its host uses before "blob".
 func (s *builder) repository() (address, part string) {
 	address, part = strings.TrimSuffix(strings.TrimSuffix(s.options.Repository, "/"), ".git"), "/"
 	if strings.Contains(address, "gitlab") {
@@ -113,8 +107,7 @@ func (s *builder) repository() (address, part string) {
 	return address, part
 }
 
-// elsewhere is where the repository shows the file that a reference leads to, if the
-// site has no copy of it.
+// elsewhere returns the repository URL for a linked file that the site doesn't copy.
 func (s *builder) elsewhere(ref *corpus.Reference) string {
 	if ref.Status != corpus.Resolved || ref.Withheld == "" || s.corpus.Config.GitIgnores(ref.Path) {
 		return ""

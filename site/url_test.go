@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// TestRelative holds that a link leads from each page to each other, whatever of
-// their paths they share.
+// TestRelative checks the links between pages with different shared prefixes.
 func TestRelative(t *testing.T) {
 	for _, c := range []struct{ from, to, fragment, want string }{
 		{"index.html", "a/b.html", "", "a/b.html"},

@@ -15,16 +15,15 @@ import (
 	"atelier/internal/corpus"
 )
 
-// MarkerFile says that atelier made a folder and may replace it.
+// MarkerFile marks a folder that atelier created and may replace.
 const MarkerFile = corpus.SiteMarker
 
-// ErrForeignFolder is returned for an output folder that atelier did not make.
+// ErrForeignFolder is returned for an output folder that atelier didn't create.
 var ErrForeignFolder = errors.New("not made by atelier")
 
-// Write puts the files that fill gives to its sink into dir, all or none: they are written
-// beside dir first and then take its place, and a build that is killed leaves the old
-// site. What killed builds left beside dir is removed. A folder that is not
-// [Replaceable] is refused.
+// Write replaces dir with the files that fill produces. It writes to a temporary folder first, so a failed or
+// killed build leaves the old site intact. It also removes leftovers of killed builds. dir must be
+// [Replaceable].
 func Write(dir string, fill func(Sink) error) error {
 	dir, err := Replaceable(dir)
 	if err != nil {
@@ -48,10 +47,8 @@ func Write(dir string, fill func(Sink) error) error {
 	return nil
 }
 
-// Replaceable is the real path of an output folder, which may be a symbolic link
-// to one. It is an error, [ErrForeignFolder] among others, where there is
-// anything but an empty folder or a site that atelier made: a build replaces the
-// folder whole, and what else it holds would be lost.
+// Replaceable resolves symbolic links in an output path. A build replaces the whole folder, so the folder must
+// be new, empty, or an atelier site. Otherwise, Replaceable returns an error such as [ErrForeignFolder].
 func Replaceable(dir string) (string, error) {
 	real, err := filepath.EvalSymlinks(dir)
 	switch {
@@ -112,7 +109,7 @@ func writeTo(stage string, fill func(Sink) error) error {
 	})
 }
 
-// buffers are reused, because there are very many files.
+// buffers are reused, because a site has thousands of files.
 var buffers = sync.Pool{New: func() any { return bufio.NewWriterSize(nil, 64<<10) }}
 
 func writeFile(root *os.Root, name string, write func(io.Writer) error) error {
@@ -127,8 +124,7 @@ func writeFile(root *os.Root, name string, write func(io.Writer) error) error {
 	return cmp.Or(err, b.Flush(), file.Close())
 }
 
-// replaceByRename moves the old folder away, the new one into its place, and
-// puts the old one back should that fail.
+// replaceByRename moves the old folder aside and renames the stage. If that fails, it restores the old folder.
 func replaceByRename(stage, dir string) error {
 	old := stage + oldSuffix
 	err := os.Rename(dir, old)

@@ -33,7 +33,7 @@ func put(t *testing.T, dir string, names ...string) {
 	}
 }
 
-// given gives files to a sink.
+// given passes files to a sink.
 func given(files []File) func(Sink) error {
 	return func(sink Sink) error {
 		for _, f := range files {
@@ -58,8 +58,7 @@ func names(t *testing.T, dir string) []string {
 	return out
 }
 
-// TestLeftovers holds that a build removes what killed ones left beside its
-// folder, and nothing else.
+// TestLeftovers checks that a build removes the leftovers of killed builds, and nothing else.
 func TestLeftovers(t *testing.T) {
 	const hex = "0123456789abcdef"
 	dir := t.TempDir()
@@ -98,8 +97,7 @@ func TestLeftovers(t *testing.T) {
 	}
 }
 
-// TestOldSiteIsPutBack holds that a build that was killed when the old site was
-// moved away, and the new one was not yet in place, loses neither.
+// TestOldSiteIsPutBack checks recovery from a build that was killed between the two renames.
 func TestOldSiteIsPutBack(t *testing.T) {
 	dir := t.TempDir()
 	old := ".site.0123456789abcdef" + oldSuffix
@@ -116,8 +114,7 @@ func TestOldSiteIsPutBack(t *testing.T) {
 	}
 }
 
-// TestReplaceByRename is the way of systems on which folders cannot change
-// places.
+// TestReplaceByRename tests the fallback for systems that can't swap folders.
 func TestReplaceByRename(t *testing.T) {
 	dir := t.TempDir()
 	site, stage := filepath.Join(dir, "site"), filepath.Join(dir, "stage")
@@ -141,8 +138,7 @@ func TestReplaceByRename(t *testing.T) {
 	}
 }
 
-// TestReplaceable holds what a build may replace, and that it says what to do
-// where it may not.
+// TestReplaceable checks which folders a build may replace, and that the errors explain what to do.
 func TestReplaceable(t *testing.T) {
 	dir := t.TempDir()
 	put(t, dir, "empty/", "site/"+MarkerFile, "foreign/thesis.txt", "pages/"+MarkerFile, "pages/.git/config", "file")

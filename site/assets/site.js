@@ -1,5 +1,5 @@
-// Loaded in <head> without defer: the theme is set before the first paint.
-// Everything below only adds comfort; each page reads and works without it.
+// Loaded in <head> without defer, so the theme is set before the first paint. Every page also works without
+// this script.
 (() => {
   "use strict";
   const root = document.documentElement;
@@ -14,7 +14,7 @@
   const theme = (t) => { if (t === "light" || t === "dark") root.dataset.theme = t; else delete root.dataset.theme; };
   theme(store.get("atelier-theme"));
 
-  // Keys. A reader who controls the page by voice can turn the single ones off.
+  // Keyboard shortcuts. Readers who use voice control can turn off the single-key ones.
   const single = (on) => on === undefined ? store.get("atelier-single-keys") !== "off" : store.set("atelier-single-keys", on ? "" : "off");
 
   addEventListener("DOMContentLoaded", () => {
@@ -28,7 +28,7 @@
     diagrams();
   });
 
-  // The theme is that of the system, until the reader chooses another one.
+  // The theme follows the system until the reader chooses one.
   function themes() {
     const button = $(".theme");
     const name = () => button.setAttribute("aria-label", `Theme: ${root.dataset.theme || "as the system"}`);
@@ -44,7 +44,7 @@
     });
   }
 
-  // The menu, and the search: in place on pages with a large box, else in a dialog.
+  // The menu and the search. Pages without a large search box use a dialog.
   function dialogs() {
     const menu = document.getElementById("A-menu"), quick = document.getElementById("A-quick");
     const open = (e, dialog) => { e.preventDefault(); if (!dialog.open) dialog.showModal(); };
@@ -98,9 +98,9 @@
     help.showModal();
   }
 
-  // Copy buttons: an address, a block of code, the open items of a checklist.
+  // Copy buttons for links, code blocks, and the open items of a checklist.
   function copying() {
-    // Where a page has no right to the clipboard, the browser copies a selection.
+    // If the Clipboard API isn't allowed, copy a selection instead.
     const old = (text) => {
       const area = document.createElement("textarea"), at = document.activeElement;
       area.value = text;
@@ -112,7 +112,7 @@
       at.focus();
       if (!done) throw new Error("not copied");
     };
-    // Of a session only what was typed is copied: no prompts, and no output.
+    // For a terminal session, copy only the commands.
     const code = (pre) => {
       if (!$(".hl-p", pre)) return pre.textContent.replace(/\n+$/, "");
       const copy = pre.cloneNode(true);
@@ -128,7 +128,7 @@
       const b = e.target.closest("[data-copy]");
       if (!b) return;
       const label = $("span", b), before = b.dataset.label ||= label.textContent, text = texts[b.dataset.copy](b);
-      b.style.minWidth = `${b.offsetWidth}px`; // no other button moves to where this one was
+      b.style.minWidth = `${b.offsetWidth}px`; // keeps the other buttons from moving
       try {
         try { await navigator.clipboard.writeText(text); } catch { old(text); }
         label.textContent = "Copied";
@@ -140,7 +140,7 @@
     });
   }
 
-  // The heading that is being read, in the sidebar and in the row on phones.
+  // Highlight the current heading in the sidebar and in the bar on phones.
   function reading() {
     const links = all(".side li ol a, .toc a"), now = $(".toc summary span");
     const heads = [...new Set(links.map((a) => a.hash))].map((h) => document.getElementById(decodeURIComponent(h.slice(1)))).filter(Boolean);
@@ -155,7 +155,7 @@
     mark();
   }
 
-  // A filter bar: words and a group, over everything with data-in.
+  // The filter bar filters elements with data-in by words and by group.
   function filtering() {
     const bar = $(".filter"), entries = all("[data-in]");
     if (!bar || !entries.length) return;
@@ -177,7 +177,7 @@
     run();
   }
 
-  // A checklist: what a change touches, and what is done. This browser remembers both.
+  // The checklist. The browser stores the selected documents and the checked items.
   function checking() {
     const checks = all(".checks input");
     if (!checks.length) return;
@@ -194,7 +194,7 @@
     }
     const show = () => {
       for (const p of picks) document.getElementById(p.dataset.doc).hidden = !p.checked;
-      // Several documents can warn of the same: one of the boxes is enough.
+      // Several documents can have the same item, which needs to be checked only once.
       const shown = new Set();
       for (const c of checks) {
         c.checked = done.has(c.dataset.check);
@@ -221,7 +221,7 @@
       show();
     });
     reset.onclick = () => {
-      // A second click takes it back.
+      // A second click undoes this.
       const before = done.size ? [] : undone;
       undone = done.size ? [...done] : [];
       done.clear();
@@ -244,8 +244,7 @@
       probe.remove();
       return value;
     };
-    // Anybody may have written a diagram: it has no HTML but line breaks, and no styles for
-    // the page around it.
+    // Diagrams are untrusted. Allow no HTML except line breaks, and no styles that affect the page.
     const secure = ["secure", "securityLevel", "startOnLoad", "maxTextSize", "suppressErrorRendering", "maxEdges", "themeCSS", "dompurifyConfig"];
     const inert = (text) => text.replace(/<<[\w ]+>>|<br\s*\/?>|<(?=[a-z\/!?])/gi, (found) => found === "<" ? "#lt;" : found);
     const draw = async (figure) => {
@@ -260,7 +259,7 @@
         const place = $(".drawing", figure) || figure.appendChild(document.createElement("div"));
         place.className = "drawing";
         place.innerHTML = svg;
-        // Smaller than this, its text can't be read: a wide drawing scrolls.
+        // Smaller text would be unreadable, so a wide diagram scrolls instead.
         const drawing = place.firstElementChild;
         drawing.style.minWidth = `${drawing.viewBox.baseVal.width * 0.75}px`;
         place.tabIndex = 0;

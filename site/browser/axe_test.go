@@ -13,7 +13,7 @@ import (
 	"atelier/site/serve"
 )
 
-// A fault is what axe reports of one rule.
+// A fault is a violation of one axe rule.
 type fault struct {
 	ID    string
 	Help  string
@@ -40,11 +40,11 @@ func (f fault) String() string {
 	return b.String()
 }
 
-// views are the widths and themes that pages are looked at with.
+// views are the widths and themes to test.
 var views = []view{{width: 1280, theme: "light"}, {width: 1280, theme: "dark"}, {width: 390, theme: "dark"}, {width: 390, theme: "light"}}
 
-// openInspected opens a tab in which every page has axe-core. It is given to the
-// browser once: handing it to page after page costs as much as running it.
+// openInspected opens a tab with axe-core on every page. It sends the script only once, because sending it
+// takes as long as running it.
 func openInspected(t testing.TB, site *server, v view) *tab {
 	t.Helper()
 	source, err := os.ReadFile(packageFile(t, "axe-core/axe.min.js"))
@@ -56,16 +56,14 @@ func openInspected(t testing.TB, site *server, v view) *tab {
 	return b
 }
 
-// axe is what all rules of axe, those called best practice too, find on the page
-// as it is shown now.
+// axe runs all axe rules on the current page, including best practices.
 func (b *tab) axe() []fault {
 	b.t.Helper()
 	return b.runAxe("")
 }
 
-// axeOfColours is what the rules find that look at colours. A theme changes
-// nothing else.
-func (b *tab) axeOfColours() []fault {
+// axeOfColors runs only the color rules, because a theme changes nothing else.
+func (b *tab) axeOfColors() []fault {
 	b.t.Helper()
 	return b.runAxe(`, runOnly: ["color-contrast", "link-in-text-block"]`)
 }
@@ -75,9 +73,8 @@ func (b *tab) runAxe(options string) []fault {
 	return eval[[]fault](b, `axe.run(document, { resultTypes: ["violations"], preload: false`+options+` }).then((r) => r.violations)`)
 }
 
-// inspect looks at the page in some views, and holds that it never scrolls
-// sideways. What is found in one view by other rules than those of colours is not
-// looked for again in the other theme.
+// inspect runs axe in the given views, and checks that the page doesn't scroll sideways. In the second theme,
+// it runs only the color rules.
 func (b *tab) inspect(what string, in ...view) {
 	b.t.Helper()
 	seen := map[int64]bool{}
@@ -85,7 +82,7 @@ func (b *tab) inspect(what string, in ...view) {
 		b.look(v)
 		find := b.axe
 		if seen[v.width] {
-			find = b.axeOfColours
+			find = b.axeOfColors
 		}
 		seen[v.width] = true
 		for _, f := range find() {
@@ -95,13 +92,11 @@ func (b *tab) inspect(what string, in ...view) {
 	}
 }
 
-// both are a view of each width and each theme: a page that is right in these two is
-// hardly ever wrong in the others.
+// both covers each width and each theme in just two views.
 var both = []view{views[0], views[2]}
 
-// TestAxe holds that axe finds nothing on any kind of page, at both widths and in
-// both themes: on every kind of the small corpus, and on a document of this
-// repository's. Scripts take nothing away from what the page says.
+// TestAxe checks every kind of page in the small corpus and one document of this repository, at both widths
+// and in both themes. It also checks that scripts don't hide content.
 func TestAxe(t *testing.T) {
 	t.Parallel()
 	type place struct {
@@ -135,7 +130,7 @@ func TestAxe(t *testing.T) {
 	}
 }
 
-// TestAxeFinds holds that a fault would be found, in its own view only.
+// TestAxeFinds checks that axe detects a fault, and only in the view that has it.
 func TestAxeFinds(t *testing.T) {
 	t.Parallel()
 	b := openInspected(t, hostFiles(t, map[string][]byte{
@@ -156,7 +151,7 @@ func TestAxeFinds(t *testing.T) {
 	}
 }
 
-// TestAxeOfStates looks at what scripts put on a page.
+// TestAxeOfStates checks the content that scripts add.
 func TestAxeOfStates(t *testing.T) {
 	t.Parallel()
 	b := openInspected(t, host(t, odd(t)), wide)
@@ -201,13 +196,12 @@ func TestAxeOfStates(t *testing.T) {
 	b.inspect("checklist", both...)
 }
 
-// TestAxeOfPreview looks at the page that serve shows where the corpus cannot be
-// loaded.
+// TestAxeOfPreview checks the error page of the preview.
 func TestAxeOfPreview(t *testing.T) {
 	t.Parallel()
 	server := hostPreview(t)
 	b := openInspected(t, server, wide)
-	b.expected = true // that the page itself comes with the status of an error
+	b.expected = true // the page has an error status
 	b.visit("index.html")
 	b.await(`document.querySelector("h1").textContent === "The corpus cannot be loaded"`)
 	b.inspect("error page", views...)
@@ -225,11 +219,11 @@ func hostPreview(t *testing.T) *server {
 	return server
 }
 
-// hostSource previews a source, and gives what tells of its changes.
+// hostSource previews a source, and returns a way to signal changes.
 func hostSource(t *testing.T, source serve.Source) (*server, chan<- struct{}) {
 	preview := serve.New(source)
 	changes := make(chan struct{}, 1)
-	changes <- struct{}{} // the corpus is there
+	changes <- struct{}{} // the initial load
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	go func() { preview.Run(ctx, changes); close(ended) }()

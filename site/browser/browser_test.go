@@ -24,8 +24,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// TestMain lets more tests run at once than there are processors, since each
-// waits for frames most of the time, and ends the browser that they share.
+// TestMain runs more tests in parallel than there are CPUs, because they mostly wait for frames. It also stops
+// the shared browser.
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if f := flag.Lookup("test.parallel"); f.Value.String() == f.DefValue {
@@ -36,8 +36,7 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// missing skips a test of which a part is not on this machine, or fails it where
-// ATELIER_REQUIRE_ALL=1.
+// missing skips a test that needs a missing tool, or fails it if ATELIER_REQUIRE_ALL=1.
 func missing(t testing.TB, part string) {
 	t.Helper()
 	if os.Getenv("ATELIER_REQUIRE_ALL") == "1" {
@@ -46,7 +45,7 @@ func missing(t testing.TB, part string) {
 	t.Skip(part)
 }
 
-// packageFile is a file of a package that npm installs below .ci/npm.
+// packageFile returns a file from an npm package in .ci/npm.
 func packageFile(t testing.TB, name string) string {
 	t.Helper()
 	file, err := filepath.Abs(filepath.Join("..", "..", ".ci", "npm", "node_modules", filepath.FromSlash(name)))
@@ -59,8 +58,7 @@ func packageFile(t testing.TB, name string) string {
 	return file
 }
 
-// patience is how long a test waits for what must come. It only ends a test that
-// has failed; nothing waits for it otherwise.
+// patience is the timeout for expected events. Only failing tests wait this long.
 const patience = time.Minute
 
 var shared struct {
@@ -70,7 +68,7 @@ var shared struct {
 	err    error
 }
 
-// chromium is the browser of all tests, started when one asks for it first.
+// chromium is the shared browser. It starts on first use.
 func chromium(t testing.TB) context.Context {
 	t.Helper()
 	program := ""
@@ -86,23 +84,21 @@ func chromium(t testing.TB) context.Context {
 	shared.once.Do(func() {
 		options := append(chromedp.DefaultExecAllocatorOptions[:],
 			chromedp.ExecPath(program), chromedp.WindowSize(1280, 900),
-			// Pages are drawn by the processor, without a software GPU between.
+			// Render on the CPU, without an emulated GPU.
 			chromedp.Flag("disable-gpu", true),
 			chromedp.Flag("disable-software-rasterizer", true),
 			chromedp.Flag("disable-gpu-rasterization", true),
-			// No name is looked up: a request that leaves the site goes nowhere.
+			// Disable DNS, so that external requests fail.
 			chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"),
 			chromedp.Flag("disable-quic", true),
 			chromedp.Flag("disable-component-update", true),
 			chromedp.Flag("hide-scrollbars", false),
-			// Tabs are looked at side by side and leave no processor idle for
-			// work ahead in other threads, which takes a quarter more. Nor do
-			// pages live long enough for their scripts to be optimized.
+			// Parallel tabs already use all CPUs, so background threads would add a quarter to the time. Pages also don't
+			// live long enough to benefit from optimized scripts.
 			chromedp.Flag("js-flags", "--single-threaded --no-opt --no-maglev --min-semi-space-size=64"),
 			// All tabs share a process, whose start costs more than most tests.
 			chromedp.Flag("renderer-process-limit", "1"),
-			// A page follows another in the same process: a new one each time
-			// costs more than most tests do.
+			// Reuse the process after navigation, because starting one takes longer than most tests.
 			chromedp.Flag("disable-features", "Translate,BackForwardCache,SpareRendererForSitePerProcess,RenderDocument,MediaRouter,OptimizationHints"),
 		)
 		if os.Getuid() == 0 {
@@ -125,10 +121,10 @@ func stopChromium() {
 	}
 }
 
-// A view is how a reader sees pages.
+// A view is a screen width and a theme.
 type view struct {
 	width    int64  // in CSS pixels
-	theme    string // that the system asks for: light or dark
+	theme    string // the system setting: light or dark
 	noScript bool
 }
 
@@ -139,22 +135,21 @@ var (
 
 func (v view) String() string { return fmt.Sprintf("%d px, %s", v.width, v.theme) }
 
-// A tab is a window of the browser with storage of its own. When its test ends,
-// the test fails if a page broke the policy, threw an error, or asked for
-// something outside of the site.
+// A tab is a browser window with its own storage. Its test fails if a page violates the policy, throws an
+// error, or makes an external request.
 type tab struct {
 	t    testing.TB
 	ctx  context.Context
 	site *server
 	view view
 
-	expected bool // that there are faults
+	expected bool // signals new faults
 
 	mu     sync.Mutex
 	faults []string
 }
 
-// open makes a tab that sees a site.
+// open opens a tab for a site.
 func open(t testing.TB, site *server, v view) *tab {
 	t.Helper()
 	ctx, cancel := chromedp.NewContext(chromium(t))
@@ -181,10 +176,10 @@ func open(t testing.TB, site *server, v view) *tab {
 	return b
 }
 
-// violationBinding is the function by which a page tells of breaches of its policy.
+// violationBinding is the function that a page calls to report policy violations.
 const violationBinding = "atelierTestViolation"
 
-// hear notes what the browser tells of a tab.
+// hear records the browser events of a tab.
 func (b *tab) hear(event any) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -200,7 +195,7 @@ func (b *tab) hear(event any) {
 		}
 		b.faults = append(b.faults, fmt.Sprintf("an error of a script at %s:%d: %s", e.ExceptionDetails.URL, e.ExceptionDetails.LineNumber+1, text))
 	case *log.EventEntryAdded:
-		// From disk, Chromium doesn't load the font ahead, but with the stylesheet.
+		// From disk, Chromium doesn't preload the font, and loads it with the stylesheet instead.
 		ahead := strings.HasPrefix(b.site.root, "file:") && strings.Contains(e.Entry.Text+e.Entry.URL, ".woff2")
 		if !ahead && (e.Entry.Level == log.EntryLevelError || e.Entry.Level == log.EntryLevelWarning) {
 			b.faults = append(b.faults, fmt.Sprintf("the console says: %s %s", e.Entry.Text, e.Entry.URL))
@@ -212,7 +207,7 @@ func (b *tab) hear(event any) {
 	}
 }
 
-// takeFaults are the faults so far; they are then forgotten.
+// takeFaults returns the recorded faults and clears them.
 func (b *tab) takeFaults() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -240,7 +235,7 @@ func (b *tab) look(v view) {
 	}})
 }
 
-// onNewPage runs a script in every page before those of the page itself.
+// onNewPage runs a script on every page, before the page's own scripts.
 func (b *tab) onNewPage(script string) {
 	b.t.Helper()
 	call(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
@@ -258,9 +253,8 @@ func (b *tab) await(expression string) {
 	b.awaitDoing(expression, func() {})
 }
 
-// awaitDoing does something again and again until an expression is true. It asks
-// for frames meanwhile, since what moves in steps, as scrolling does, only moves
-// while the page is drawn.
+// awaitDoing repeats an action until an expression is true. It also requests frames, because animations such
+// as scrolling only advance while the page is drawn.
 func (b *tab) awaitDoing(expression string, action func()) {
 	b.t.Helper()
 	ask := "Boolean(" + expression + ")"
@@ -271,7 +265,7 @@ func (b *tab) awaitDoing(expression string, action func()) {
 	defer cancel()
 	for {
 		action()
-		// A page that is being left cannot be asked: that is no answer yet.
+		// Evaluation fails during navigation, so try again.
 		ok, err := chromedp.Run(ctx, chromedp.Evaluate[bool](ask, chromedp.EvalAwaitPromise))
 		if ok {
 			return
@@ -283,7 +277,7 @@ func (b *tab) awaitDoing(expression string, action func()) {
 	}
 }
 
-// check fails the test where an expression is not true now.
+// check fails the test if an expression is false.
 func (b *tab) check(what, expression string) {
 	b.t.Helper()
 	if !eval[bool](b, "Boolean("+expression+")") {
@@ -291,7 +285,7 @@ func (b *tab) check(what, expression string) {
 	}
 }
 
-// eval is the value of an expression, or of what it promises.
+// eval returns the value of an expression, and awaits it if it is a promise.
 func eval[T any](b *tab, expression string) T {
 	b.t.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
@@ -303,11 +297,11 @@ func eval[T any](b *tab, expression string) T {
 	return value
 }
 
-// quoted is text as JavaScript and CSS write it.
+// quoted returns a string literal for JavaScript or CSS.
 func quoted(text string) string {
 	data, err := json.Marshal(text)
 	if err != nil {
-		panic(err) // a string can always be written
+		panic(err) // a string always encodes
 	}
 	return strings.ReplaceAll(string(data), "\u2028", `\u2028`)
 }

@@ -12,7 +12,7 @@ const (
 	reference = `article a.ref[href="../tide/p1.html"]`
 )
 
-// point moves the mouse to the middle of the first element that a selector fits.
+// point moves the mouse to the center of the first element that matches a selector.
 func (b *tab) point(selector string) {
 	b.t.Helper()
 	at := eval[struct{ X, Y float64 }](b, `(() => {
@@ -24,8 +24,8 @@ func (b *tab) point(selector string) {
 	b.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, at.X, at.Y))
 }
 
-// TestCardOnHover holds that a reference to a rule shows what the rule says when it
-// is pointed at, that the card stays while it is pointed at itself, and goes.
+// TestCardOnHover checks that a rule's card appears on hover, stays while the mouse is over it, and then
+// closes.
 func TestCardOnHover(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), wide)
@@ -36,7 +36,7 @@ func TestCardOnHover(t *testing.T) {
 	b.check("it names the core", card+`.querySelector(".strip").ariaLabel === "C1 Correctness"`)
 	b.check("it is on the screen", `(() => { const r = `+card+`.getBoundingClientRect(); return r.left >= 0 && r.right <= innerWidth && r.top >= 0 && r.bottom <= innerHeight; })()`)
 	b.point(".card b")
-	// The card would be gone after 200 ms if pointing at it did not keep it.
+	// Without the mouse over it, the card would close after 200 ms.
 	eval[bool](b, `new Promise((r) => setTimeout(() => r(true), 400))`)
 	b.check("it stays while it is pointed at", card)
 	b.point("h1")
@@ -48,8 +48,7 @@ func TestCardOnHover(t *testing.T) {
 	b.await(`!` + card)
 }
 
-// TestCardOnFocus holds that a card comes with the keyboard's focus, on a narrow
-// screen too, and goes with it.
+// TestCardOnFocus checks that a card follows the keyboard focus, even on a narrow screen.
 func TestCardOnFocus(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), narrow)

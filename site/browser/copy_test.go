@@ -9,8 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// copied presses a copy button, given as JavaScript, and gives what is then
-// pasted into a field.
+// copied clicks a copy button, given as a JavaScript expression, and returns the pasted text.
 func (b *tab) copied(button string) string {
 	b.t.Helper()
 	eval[bool](b, `(() => {
@@ -35,14 +34,13 @@ func (b *tab) copied(button string) string {
 	return eval[string](b, `document.getElementById("pasted").value`)
 }
 
-// buttonOf is the copy button of the code block that has a text.
+// buttonOf returns the copy button of the code block that contains a text.
 func buttonOf(text string) string {
 	return `[...document.querySelectorAll(".code pre")].find((e) => e.textContent.includes(` + quoted(text) + `)).closest("figure").querySelector("[data-copy]")`
 }
 
-// TestCopy holds that a session is copied as its commands, without prompts and
-// output, and other code as it stands; by the clipboard and, where a page has no
-// right to it, in the old way.
+// TestCopy checks that sessions are copied without prompts and output, and other code unchanged. It tests both
+// the Clipboard API and the fallback.
 func TestCopy(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), narrow)

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// document is the smallest derived document that has a diagram, or that has none.
+// document returns the smallest derived document with or without a diagram.
 func (b *built) document(withDiagram bool) string {
 	smallest := ""
 	for _, p := range b.kinds["derived"] {
@@ -16,8 +16,8 @@ func (b *built) document(withDiagram bool) string {
 	return smallest
 }
 
-// TestDiagram holds that a diagram is drawn when it comes into view, with what the
-// policy of its page allows, and that it can be read on a phone.
+// TestDiagram checks that a diagram is drawn when it scrolls into view, obeys the policy, and is readable on a
+// phone.
 func TestDiagram(t *testing.T) {
 	t.Parallel()
 	page := own(t).document(true)
@@ -34,9 +34,8 @@ func TestDiagram(t *testing.T) {
 	b.notSideways(page)
 }
 
-// TestHostileDiagram holds that a diagram runs no script, sends no request, and lies over
-// nothing else, and that text in angle brackets is text. The page reports what its policy
-// stops, so nothing may even try.
+// TestHostileDiagram checks that a diagram can't run scripts, send requests, or cover other content, and that
+// angle brackets stay text. Even an attempt that the policy blocks fails the test.
 func TestHostileDiagram(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, own(t)), wide)

@@ -6,20 +6,20 @@ import (
 	"testing"
 )
 
-// hostFromDisk writes a site into a folder and shows it by file: addresses.
+// hostFromDisk writes a site to a folder for use with file: URLs.
 func hostFromDisk(t testing.TB, b *built) *server {
 	t.Helper()
-	// The name of the folder is one that addresses must escape.
+	// The folder name needs escaping in URLs.
 	dir := filepath.Join(t.TempDir(), "a site #1 – 100 %")
 	if err := save(dir, b.files); err != nil {
 		t.Fatal(err)
 	}
-	// Nothing above the folder of the test may be asked for either.
+	// Requests outside the test's folder are also forbidden.
 	return &server{root: (&url.URL{Scheme: "file", Path: filepath.ToSlash(dir) + "/"}).String()}
 }
 
-// TestFromDisk reads the site without a server: links, the search, cards, the
-// theme and the filters work, and nothing but the site's own files is asked for.
+// TestFromDisk checks links, search, cards, themes, and filters without a server. Pages may load only the
+// site's files.
 func TestFromDisk(t *testing.T) {
 	t.Parallel()
 	disk := hostFromDisk(t, odd(t))
@@ -50,7 +50,7 @@ func TestFromDisk(t *testing.T) {
 	b.filter("datum")
 	b.await(counter + ` === "1 of 2"`)
 
-	// Short addresses and aliases lead on.
+	// Short addresses and aliases redirect.
 	for from, to := range map[string]string{"r/tide-p1.html": "domains/tide/p1.html", "older.html": "domains/tide/first-principles.html"} {
 		b.visit(from)
 		b.await(`location.href === ` + quoted(disk.url(to)))

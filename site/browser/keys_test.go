@@ -6,7 +6,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// Keys that are no letters.
+// Special keys.
 const (
 	tabKey = kb.Tab
 	enter  = kb.Enter
@@ -16,8 +16,7 @@ const (
 	right  = kb.ArrowRight
 )
 
-// press sends keys, one by one. A key is one event that a page can take for
-// itself, as with a keyboard, and not a key and a character.
+// press sends keys one by one. Each key is a single event that the page can cancel, as with a real keyboard.
 func (b *tab) press(keys string, modifiers ...chromedp.Modifier) {
 	b.t.Helper()
 	for _, r := range keys {
@@ -53,8 +52,7 @@ func (b *tab) close() {
 	b.await(`!document.querySelector("dialog[open]") && !document.activeElement.closest("dialog")`)
 }
 
-// focusByTab moves the focus with the tab key to the first element that a
-// selector fits, from the element before it in the page that can have the focus.
+// focusByTab tabs to the first element that matches a selector, starting from the previous focusable element.
 func (b *tab) focusByTab(selector string) {
 	b.t.Helper()
 	ok := eval[bool](b, `(() => {

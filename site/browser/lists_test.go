@@ -5,17 +5,17 @@ import (
 	"testing"
 )
 
-// counter is what a bar above a list says of it.
+// counter is the count in the bar above a list.
 const counter = `document.querySelector(".filter output").textContent`
 
-// filter writes words into the filter of a list.
+// filter types words into the filter of a list.
 func (b *tab) filter(words string) {
 	b.t.Helper()
 	b.focusByTab(".filter input")
 	b.write(words)
 }
 
-// TestFilter holds that a list is filtered by words and by domain, and says how many
+// TestFilter checks that a list is filtered by words and by domain, and says how many
 // entries it shows.
 func TestFilter(t *testing.T) {
 	t.Parallel()
@@ -42,8 +42,8 @@ func TestFilter(t *testing.T) {
 	seen("a domain", "quay-single-line")
 }
 
-// TestChecklist holds that a reviewer comes from a document to its checklist, that
-// ticks count and last, and that the open items can be copied.
+// TestChecklist checks that a document links to its checklist, that checked items are counted and saved, and
+// that open items can be copied.
 func TestChecklist(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), narrow)

@@ -13,10 +13,10 @@ import (
 	"atelier/site/serve"
 )
 
-// slowSite has a page that comes only when it may.
+// slowSite has a page that blocks until the test releases it.
 type slowSite struct {
-	asked chan string   // the names of pages, as they are asked for
-	may   chan struct{} // closed when the slow page may come
+	asked chan string   // the names of requested pages
+	may   chan struct{} // closed to release the slow page
 }
 
 func (s *slowSite) Render(name string) (content []byte, ok bool, err error) {
@@ -40,24 +40,23 @@ type slowSource struct{ site *slowSite }
 
 func (s slowSource) Load(context.Context) (serve.Site, error) { return s.site, nil }
 
-// Check never ends, so that no page is asked for a second time for its findings.
+// Check never finishes, so pages aren't requested again for their findings.
 func (s slowSource) Check(ctx context.Context, at serve.Site) (serve.Site, error) {
 	<-ctx.Done()
 	return at, nil
 }
 
-// TestClickDuringReload holds that a click is not lost where the corpus changes
-// while the page that it leads to is on its way, nor where it changes during the
-// click itself; and that a page that is only looked at is loaded anew.
+// TestClickDuringReload checks that a change doesn't interrupt a click or the navigation after it, and that an
+// idle page reloads.
 func TestClickDuringReload(t *testing.T) {
 	t.Parallel()
 	site := &slowSite{asked: make(chan string, 100), may: make(chan struct{})}
 	server, changes := hostSource(t, slowSource{site})
 	release := sync.OnceFunc(func() { close(site.may) })
-	t.Cleanup(release) // before the server ends, which waits for the page
+	t.Cleanup(release) // before shutdown, which waits for the page
 	b := open(t, server, wide)
-	b.expected = true // that there is no icon
-	// next waits until a page is asked for.
+	b.expected = true // the icon is missing
+	// next waits for the next page request.
 	next := func(want string) {
 		t.Helper()
 		select {
@@ -69,7 +68,7 @@ func TestClickDuringReload(t *testing.T) {
 			t.Fatalf("%s is not asked for", want)
 		}
 	}
-	// quiet holds that none is asked for, for longer than a reload takes to come.
+	// quiet checks that no page is requested within the time that a reload takes.
 	quiet := func() {
 		t.Helper()
 		select {
@@ -82,7 +81,7 @@ func TestClickDuringReload(t *testing.T) {
 	next("index.html")
 	b.await(`document.querySelector("h1").textContent === "index.html"`)
 	changes <- struct{}{}
-	next("index.html") // the page is loaded anew
+	next("index.html") // the page reloads
 	b.await(`document.readyState === "complete"`)
 	quiet()
 
@@ -121,14 +120,13 @@ func (s checkedSource) Check(context.Context, serve.Site) (serve.Site, error) {
 	return aSite(`<details class="findings"><summary>1 finding</summary></details>`), nil
 }
 
-// TestFindingsArrive holds that findings, which take longer than the page, are put
-// into the page that is shown.
+// TestFindingsArrive checks that findings are added to a page that is already open.
 func TestFindingsArrive(t *testing.T) {
 	t.Parallel()
 	source := checkedSource{make(chan struct{})}
 	server, _ := hostSource(t, source)
 	b := open(t, server, wide)
-	b.expected = true // that there is no icon
+	b.expected = true // the icon is missing
 	b.visit("index.html")
 	eval[bool](b, `document.querySelector("h1").id = "same", true`)
 	close(source.checked)

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/net/html"
 )
 
-// shown is the text of the page's main part that is seen, with all that is folded or
-// can be chosen, and without what only is there with scripts or only without them.
+// shown is the visible text of the main element with everything expanded. It excludes content that depends on
+// whether JavaScript is enabled.
 const shown = `(() => {
 	document.querySelectorAll("main details").forEach((d) => { d.open = true; });
 	document.querySelectorAll(".picker input:not(:checked)").forEach((e) => e.click());
@@ -19,10 +19,10 @@ const shown = `(() => {
 	return document.querySelector("main").innerText;
 })()`
 
-// someOnly fits the classes of what only some readers see.
+// someOnly matches the classes of content that only some readers see.
 var someOnly = regexp.MustCompile(`\b(js-only|no-js|searchform|try)\b`)
 
-// written is the text of the main part of a page as it was made.
+// written returns the text of the main element in the generated HTML.
 func written(t testing.TB, content []byte) string {
 	t.Helper()
 	root, err := html.Parse(bytes.NewReader(content))
@@ -42,7 +42,7 @@ func written(t testing.TB, content []byte) string {
 			b.WriteString(n.Data + " ")
 		}
 		for c := n.FirstChild; c != nil; c = c.NextSibling {
-			if c.Type != html.ElementNode || c.Data != "title" { // those of pictures are told, not seen
+			if c.Type != html.ElementNode || c.Data != "title" { // for images, these are read aloud but not shown
 				walk(c, within)
 			}
 		}
@@ -51,11 +51,10 @@ func written(t testing.TB, content []byte) string {
 	return b.String()
 }
 
-// saysWhatIsWritten holds that all that stands in the HTML of a page is seen on
-// it, and nothing else.
+// saysWhatIsWritten checks that the visible text equals the text in the HTML.
 func (b *tab) saysWhatIsWritten(site *built, page string) {
 	b.t.Helper()
-	// Where a word ends depends on the layout, and some are in capitals.
+	// Word breaks depend on the layout, and some words are shown in uppercase.
 	plain := func(text string) string { return strings.ToLower(strings.Join(strings.Fields(text), "")) }
 	seen, made := plain(eval[string](b, shown)), plain(written(b.t, site.files[page]))
 	if seen == made && len(seen) > 20 {
@@ -69,8 +68,8 @@ func (b *tab) saysWhatIsWritten(site *built, page string) {
 	b.t.Errorf("%s does not show what it says:\nshown:   …%s…\nwritten: …%s…", page, part(seen), part(made))
 }
 
-// TestWithoutScripts holds that pages of every kind are read whole with
-// JavaScript off, and that there is nothing to press that does nothing.
+// TestWithoutScripts checks that every kind of page is fully readable without JavaScript, and has no dead
+// controls.
 func TestWithoutScripts(t *testing.T) {
 	t.Parallel()
 	b := open(t, hostFiles(t, still(odd(t).files)), view{width: 1280, theme: "light", noScript: true})
@@ -90,8 +89,8 @@ func TestWithoutScripts(t *testing.T) {
 	}
 }
 
-// TestGettingAboutWithoutScripts follows links and folds with JavaScript off, on
-// a narrow screen and in the dark.
+// TestGettingAboutWithoutScripts uses links and collapsible sections without JavaScript, on a narrow screen in
+// the dark theme.
 func TestGettingAboutWithoutScripts(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), view{width: 390, theme: "dark", noScript: true})
@@ -113,13 +112,12 @@ func TestGettingAboutWithoutScripts(t *testing.T) {
 	b.follow(`main a[href="index-az.html"]`, "index-az.html")
 	b.follow(`main a[href="domains/tide/p1.html"]`, "domains/tide/p1.html")
 
-	// A short address leads on.
+	// A short address redirects.
 	b.visit("r/tide-p1.html")
 	b.await(`location.href === ` + quoted(b.site.url("domains/tide/p1.html")))
 }
 
-// TestWithScriptsThereIsMore holds that what the tests above find missing is
-// there with scripts.
+// TestWithScriptsThereIsMore checks that the controls that are hidden above appear with JavaScript.
 func TestWithScriptsThereIsMore(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), wide)

@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// TestPolicyIsHeld holds that a tab hears of what it must hear of: a test that
-// sees nothing wrong would otherwise prove nothing.
+// TestPolicyIsHeld checks that a tab detects faults. Otherwise, tests that find no faults would prove nothing.
 func TestPolicyIsHeld(t *testing.T) {
 	t.Parallel()
 	elsewhere := hostFiles(t, map[string][]byte{"picture.svg": []byte(`<svg xmlns="http://www.w3.org/2000/svg"/>`)})
@@ -40,7 +39,7 @@ func TestPolicyIsHeld(t *testing.T) {
 	b.expected = true
 }
 
-// hears waits for a fault that has a text, and forgets all faults.
+// hears waits for a fault that contains a text, and then clears all faults.
 func (b *tab) hears(want string) bool {
 	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
 		if strings.Contains(strings.Join(b.takeFaults(), "\n"), want) {

@@ -6,8 +6,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// Parts of the search, as JavaScript. The dialog and the page of the search have the
-// same ones.
+// JavaScript expressions for the parts that the search dialog and the search page share.
 const (
 	field   = `document.querySelector("dialog[open] input, main .searchform input")`
 	answers = `document.querySelectorAll("dialog[open] .results h2 a, main .results h2 a")`
@@ -15,21 +14,21 @@ const (
 	dialog  = `document.querySelector("#A-quick[open]")`
 )
 
-// openSearch opens the dialog of the search.
+// openSearch opens the search dialog.
 func (b *tab) openSearch() {
 	b.t.Helper()
 	b.press("/")
 	b.await(dialog + ` && document.activeElement === ` + field)
 }
 
-// write puts a text into the field that has the focus, over what it has.
+// write replaces the text of the focused field.
 func (b *tab) write(text string) {
 	b.t.Helper()
 	b.press("a", chromedp.ModifierCtrl)
 	b.press(text)
 }
 
-// TestSearchByKeyboard opens the search, finds, chooses and goes by keys alone.
+// TestSearchByKeyboard searches and opens a result with only the keyboard.
 func TestSearchByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), wide)
@@ -63,7 +62,7 @@ func TestSearchByKeyboard(t *testing.T) {
 	b.await(`location.href === ` + quoted(to) + ` && document.readyState === "complete"`)
 	b.check("the dialog stayed behind", `!`+dialog)
 
-	// Enter in the box opens the first answer.
+	// Enter in the box opens the first result.
 	b.openSearch()
 	b.press("quay P1")
 	b.await(answers + `[0]?.href.endsWith("domains/quay/p1.html")`)
@@ -78,7 +77,7 @@ func TestSearchByKeyboard(t *testing.T) {
 	}
 }
 
-// TestSearchFinds asks the search of this repository's own site, on a phone.
+// TestSearchFinds searches this repository's site on a phone.
 func TestSearchFinds(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, own(t)), narrow)
@@ -101,8 +100,7 @@ func TestSearchFinds(t *testing.T) {
 	b.check("there is no list", answers+`.length === 0`)
 }
 
-// TestSearchPage holds that the page of the search starts by itself, and keeps
-// its query in the address.
+// TestSearchPage checks that the search page starts automatically and keeps its query in the URL.
 func TestSearchPage(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), wide)
@@ -119,7 +117,7 @@ func TestSearchPage(t *testing.T) {
 	b.press(enter)
 	b.await(`/tide.gauges/.test(location.href)`)
 
-	// A form elsewhere leads here.
+	// Forms on other pages submit to this page.
 	b.visit("index.html")
 	b.press("/")
 	b.await(`document.activeElement === ` + field)
@@ -127,8 +125,8 @@ func TestSearchPage(t *testing.T) {
 	b.await(`location.search === "?q=datum" && document.querySelector(".results h2 a")`)
 }
 
-// TestSingleKeys holds that keys without Ctrl work outside of fields only, and
-// can be switched off for good.
+// TestSingleKeys checks that single-key shortcuts work only outside of fields, and can be turned off
+// permanently.
 func TestSingleKeys(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), wide)

@@ -29,16 +29,16 @@ import (
 	"atelier/site"
 )
 
-// A built is a site that is built once for all tests.
+// A is a site that all tests share.
 type built struct {
 	files map[string][]byte
 	pages []string            // every HTML page, sorted
-	kinds map[string][]string // of them, those of each kind, sorted
+	kinds map[string][]string // the pages of each kind, sorted
 }
 
 var bodyKind = regexp.MustCompile(`<body class="kind-([^" ]+)`)
 
-// build renders a corpus; options gives the choices for it.
+// build renders a corpus with the given options.
 func build(fsys fs.FS, options func(*corpus.Corpus) site.Options) (*built, error) {
 	c, err := corpus.Load(context.Background(), fsys, config.Default())
 	if err != nil {
@@ -98,7 +98,7 @@ func buildOdd(replaced ...string) (*built, error) {
 	for _, f := range text.Files {
 		fsys[f.Name] = &fstest.MapFile{Data: []byte(strings.NewReplacer(replaced...).Replace(string(f.Data)))}
 	}
-	// Last week the rules of tides read otherwise.
+	// Last week, the rules about tides had different wording.
 	former, tide := maps.Clone(fsys), "domains/tide/first-principles.md"
 	former[tide] = &fstest.MapFile{Data: bytes.Replace(fsys[tide].Data, []byte("A height without its datum is a number."), []byte("A height is a number."), 1)}
 	before, err := corpus.Load(context.Background(), former, config.Default())
@@ -108,7 +108,7 @@ func buildOdd(replaced ...string) (*built, error) {
 	return build(fsys, func(c *corpus.Corpus) site.Options { return everything(before, c) })
 }
 
-// everything are options by which pages show all that they can.
+// everything returns options that enable every feature.
 func everything(before, c *corpus.Corpus) site.Options {
 	known := map[string]site.Change{}
 	for _, d := range c.Documents {
@@ -120,8 +120,7 @@ func everything(before, c *corpus.Corpus) site.Options {
 	}
 }
 
-// own is the site of this repository's corpus, and odd that of a small corpus of
-// what is hard to show.
+// own is this repository's site. odd is the site of a small corpus that is hard to render.
 func own(t testing.TB) *built { return ready(t, ownOnce) }
 func odd(t testing.TB) *built { return ready(t, oddOnce) }
 
@@ -134,8 +133,7 @@ func ready(t testing.TB, once func() (*built, error)) *built {
 	return b
 }
 
-// TestKinds holds that the two sites have a page of every kind that there is:
-// what follows looks at pages kind by kind.
+// TestKinds checks that both sites have every kind of page, because the other tests sample pages by kind.
 func TestKinds(t *testing.T) {
 	kinds := []string{"home", "principle", "core-principle", "print", "search", "index", "missing", "redirect"}
 	for _, k := range []corpus.Kind{
@@ -161,7 +159,7 @@ func TestKinds(t *testing.T) {
 			t.Errorf("only %d of %d pages have a kind that this test lists", n, len(b.pages))
 		}
 	}
-	// Each page that gathers is one of a kind, unless it is a document's.
+	// Each generated page is unique, unless it belongs to a document.
 	for _, p := range own(t).sample() {
 		_, err := os.Stat("../../" + strings.TrimSuffix(p, ".html") + ".md")
 		if slices.Contains(own(t).kinds["generated"], p) && err != nil && !slices.ContainsFunc(odd(t).pages, func(q string) bool { return odd(t).series(q) == own(t).series(p) }) {
@@ -170,12 +168,10 @@ func TestKinds(t *testing.T) {
 	}
 }
 
-// everyPage makes the tests that look at a sample look at all pages: some hours
-// of a small machine.
+// everyPage tests all pages instead of a sample. This takes hours on a small machine.
 var everyPage = os.Getenv("ATELIER_EVERY_PAGE") != ""
 
-// series is what all pages of a list have in common, such as "examples" of
-// examples/api.html; any other page is on its own.
+// series returns the name that related pages share, such as "examples" for examples/api.html.
 func (b *built) series(page string) string {
 	if dir := path.Dir(page); b.files[dir+".html"] != nil {
 		return dir
@@ -183,8 +179,7 @@ func (b *built) series(page string) string {
 	return page
 }
 
-// sample is the largest page of each kind; of those that gather it is all, but one
-// of each series. Of the pages for paper, which repeat others, it is the smallest.
+// sample returns the largest page of each kind, one generated page per series, and the smallest print page.
 func (b *built) sample() []string {
 	largest := map[string]string{}
 	for kind, pages := range b.kinds {
@@ -204,35 +199,34 @@ func (b *built) sample() []string {
 // policy is what a careful host would send with every page.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
-// diagram is part of a page with a diagram. It has a policy of its own, since a drawing
-// needs styles.
+// diagram identifies a page with a diagram. Such a page has its own policy, because diagrams need inline
+// styles.
 const diagram = `<figure class="code diagram"`
 
-// base is the folder that sites are served below: nothing else answers.
+// base is the subdirectory that sites are served from. Other paths don't exist.
 const base = "/a/b/"
 
 // A server shows a site, over HTTP or from disk.
 type server struct {
-	root string // what every address of the site begins with
-	// before is called before a file is sent, where it is set.
+	root string // the prefix of every URL of the site
+	// If set, before is called before each file is sent.
 	before func(name string)
 }
 
 func (s *server) url(page string) string { return s.root + page }
 
-// owns reports whether an address is one of the site's.
+// owns reports whether a URL belongs to the site.
 func (s *server) owns(address string) bool {
 	return strings.HasPrefix(address, s.root) || strings.HasPrefix(address, "data:") || address == "about:blank"
 }
 
-// host shows a site as hostFiles does.
+// host serves a site with hostFiles.
 func host(t testing.TB, b *built) *server {
 	t.Helper()
 	return hostFiles(t, b.files)
 }
 
-// still are files of a site whose redirects stay where they are, so that one can
-// look at them.
+// still returns the files of a site with redirects disabled, so that tests can inspect those pages.
 func still(files map[string][]byte) map[string][]byte {
 	out := maps.Clone(files)
 	for name, content := range out {
@@ -243,7 +237,7 @@ func still(files map[string][]byte) map[string][]byte {
 	return out
 }
 
-// hostFiles shows files below a folder, with a strict policy.
+// hostFiles serves files from a subdirectory with a strict policy.
 func hostFiles(t testing.TB, files map[string][]byte) *server {
 	t.Helper()
 	out := &server{}
@@ -263,15 +257,14 @@ func hostFiles(t testing.TB, files map[string][]byte) *server {
 		w.Header().Set("Content-Type", contentType(name))
 		w.Header().Set("Cache-Control", "no-store")
 		if out.before == nil && path.Dir(name) == "assets" {
-			// Styles and scripts are the same in all sites, even where one
-			// follows another on a port; what a site says is never kept.
+			// Cache only styles and scripts. They are the same for all sites, even if a port is reused.
 			w.Header().Set("Cache-Control", "max-age=3600")
 		}
 		if !bytes.Contains(content, []byte(diagram)) {
 			w.Header().Set("Content-Security-Policy", policy)
 		}
 		w.Header().Set("X-Content-Type-Options", "nosniff")
-		_, _ = w.Write(content) // a browser that went away is no fault
+		_, _ = w.Write(content) // the browser may have disconnected
 	}))
 	t.Cleanup(s.Close)
 	out.root = s.URL + base
@@ -288,7 +281,7 @@ func contentType(name string) string {
 	return mime.TypeByExtension(path.Ext(name))
 }
 
-// save writes files below a folder.
+// save writes files to a folder.
 func save(dir string, files map[string][]byte) error {
 	fsys := fstest.MapFS{}
 	for name, content := range files {

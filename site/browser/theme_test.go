@@ -11,13 +11,13 @@ import (
 	"github.com/chromedp/cdproto/page"
 )
 
-// The colours of the paper.
+// The background colors.
 const (
 	lightPaper = "rgb(252, 252, 250)"
 	darkPaper  = "rgb(17, 21, 20)"
 )
 
-// frames notes the colour of the paper in every frame of a page from its start.
+// frames records the background color in every frame.
 const frames = `(() => {
 	const seen = window.atelierTestFrames = [];
 	const note = () => {
@@ -27,7 +27,7 @@ const frames = `(() => {
 	requestAnimationFrame(note);
 })()`
 
-// paper is the colour of the paper as it is drawn, taken from a picture.
+// paper returns the background color from a screenshot.
 func (b *tab) paper() (dark bool) {
 	b.t.Helper()
 	shot := call(b, page.CaptureScreenshot, page.CaptureScreenshotParams{})
@@ -39,12 +39,11 @@ func (b *tab) paper() (dark bool) {
 	return r+g+bl < 3*0x8000
 }
 
-// TestThemeWithoutFlash loads pages whose stylesheet is slow, with a theme that
-// the system asks for and one that the reader has chosen against it: nothing is
-// drawn in the other theme before.
+// TestThemeWithoutFlash checks that the wrong theme never appears while a slow stylesheet loads. It tests the
+// system's theme and a theme that the reader chose.
 func TestThemeWithoutFlash(t *testing.T) {
 	t.Parallel()
-	// Once slow, the stylesheet is asked for, and comes when it is released.
+	// In slow mode, the request for the stylesheet blocks until it is released.
 	var slow atomic.Bool
 	asked, release := make(chan bool, 1), make(chan bool)
 	site := host(t, odd(t))
@@ -79,7 +78,7 @@ func TestThemeWithoutFlash(t *testing.T) {
 		}
 		b.await(`location.pathname.endsWith("gauges.html") && document.querySelector(".foot")`)
 		b.check(c.name+": the theme is set before the stylesheet is there", `(document.documentElement.dataset.theme || "") === `+quoted(c.chosen))
-		eval[bool](b, `new Promise((r) => setTimeout(() => r(true), 100))`) // time to draw, for a page that would
+		eval[bool](b, `new Promise((r) => setTimeout(() => r(true), 100))`) // give the page time to paint
 		b.check(c.name+": nothing is drawn before the stylesheet is there", `performance.getEntriesByType("paint").length === 0 && atelierTestFrames.length === 0`)
 		release <- true
 		b.await(`document.readyState === "complete" && performance.getEntriesByType("paint").length > 0 && atelierTestFrames.length > 3`)
@@ -96,8 +95,7 @@ func TestThemeWithoutFlash(t *testing.T) {
 	}
 }
 
-// choose presses the button of the theme until the theme is light or dark, or with
-// "" that of the system.
+// choose clicks the theme button until the theme is "light", "dark", or "" for the system's theme.
 func (b *tab) choose(theme string) {
 	b.t.Helper()
 	for range 3 {
@@ -110,8 +108,7 @@ func (b *tab) choose(theme string) {
 	b.t.Fatalf("the button of the theme never chooses %q", theme)
 }
 
-// TestThemeButton holds that a choice lasts, is heard by other windows, and can
-// be given back to the system.
+// TestThemeButton checks that a choice is saved, reaches other windows, and can be reset.
 func TestThemeButton(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), view{width: 390, theme: "light"})

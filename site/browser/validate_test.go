@@ -10,13 +10,13 @@ import (
 	"testing"
 )
 
-// A complaint is a message of the validator, in the form of --format json.
+// A complaint is a message from the validator's JSON output.
 type complaint struct {
 	Type, SubType, URL, Message, Extract string
 	LastLine                             int
 }
 
-// validate hands the HTML files of a folder to the Nu Html Checker.
+// validate runs the Nu Html Checker on a folder.
 func validate(t testing.TB, dir string) []complaint {
 	t.Helper()
 	jar := packageFile(t, "vnu-jar/build/dist/vnu.jar")
@@ -24,12 +24,11 @@ func validate(t testing.TB, dir string) []complaint {
 	if err != nil {
 		missing(t, "no Java on the path to run the validator with (on Debian: apt-get install default-jre-headless)")
 	}
-	// A large stack, as the validator asks for; and a compiler that is quick to
-	// start, since it runs for seconds only.
+	// The validator needs a large stack. It runs for only seconds, so use the compiler that starts fastest.
 	command := exec.Command(java, "-Xss4m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", jar, "--skip-non-html", "--format", "json", dir)
 	var stderr bytes.Buffer
 	command.Stderr = &stderr
-	// It ends with 1 where it has anything to say: the report tells.
+	// The validator exits with 1 if it has messages, so rely on its report.
 	runError := command.Run()
 	var report struct{ Messages []complaint }
 	if err := json.Unmarshal(stderr.Bytes(), &report); err != nil {
@@ -38,14 +37,12 @@ func validate(t testing.TB, dir string) []complaint {
 	return report.Messages
 }
 
-// noFaults are parts of messages that say nothing about a page. The validator reads
-// files, which have no origin, so it finds that the policy allows none of them; the
-// browser tells what the policy blocks. The heading of a text is in the header above it.
+// noFaults identifies false alarms. Files have no origin, so the validator assumes that the policy blocks
+// them; the browser tests cover the policy. An article's heading is in the header above it.
 var noFaults = []string{"Resource violates Content Security Policy", "Article lacks heading", "Section lacks heading"}
 
-// TestHTML hands the pages of the small corpus to a validator, and of this
-// repository's site one of each kind; and a page that is wrong, since a
-// validator that finds nothing could be one that reads nothing.
+// TestHTML validates the small corpus and one page of each kind from this repository. It includes an invalid
+// page to prove that the validator works.
 func TestHTML(t *testing.T) {
 	t.Parallel()
 	files := map[string][]byte{"wrong.html": []byte(`<!doctype html><html lang="en"><title>x</title><p><div></div></p></html>`)}

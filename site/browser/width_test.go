@@ -7,8 +7,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 )
 
-// sideways names what makes the page scroll sideways with everything unfolded, ""
-// where it does not.
+// sideways names the elements that make the fully expanded page scroll sideways, or is "".
 func (b *tab) sideways() string {
 	b.t.Helper()
 	return eval[string](b, `(() => {
@@ -29,7 +28,7 @@ func (b *tab) sideways() string {
 	})()`)
 }
 
-// notSideways holds that the page does not scroll sideways.
+// notSideways checks that the page does not scroll sideways.
 func (b *tab) notSideways(what string) {
 	b.t.Helper()
 	if s := b.sideways(); s != "" {
@@ -37,11 +36,9 @@ func (b *tab) notSideways(what string) {
 	}
 }
 
-// TestFits holds that no page scrolls sideways, and that nothing is wider than a
-// sheet of A4 between its margins: a browser that prints makes everything smaller
-// where one line is, and cuts what scrolls. It looks at pages of this repository's
-// corpus, and of the odd one with words longer than any screen; TestAxe looks at
-// those without.
+// TestFits checks that no page scrolls sideways or is too wide for A4 paper, which makes browsers shrink or
+// crop it. It uses this repository and the odd corpus with very long words. TestAxe covers the regular odd
+// corpus.
 func TestFits(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
@@ -72,7 +69,7 @@ func TestFits(t *testing.T) {
 	}
 }
 
-// fitsPaper holds that a sheet of A4 is as wide as the page.
+// fitsPaper checks that the page fits the width of A4 paper.
 func (b *tab) fitsPaper(what string) {
 	b.t.Helper()
 	b.look(view{width: 718, theme: "light"})
@@ -85,8 +82,7 @@ func (b *tab) fitsPaper(what string) {
 	}
 }
 
-// TestBoxesScroll holds that what is wider than a narrow screen scrolls in a box
-// of its own, by keyboard too.
+// TestBoxesScroll checks that wide content scrolls in its own box, including with the keyboard.
 func TestBoxesScroll(t *testing.T) {
 	t.Parallel()
 	b := open(t, host(t, odd(t)), narrow)
@@ -94,13 +90,12 @@ func TestBoxesScroll(t *testing.T) {
 	for _, box := range []string{"article .table", "article pre"} {
 		b.check(box+" is wider than its box", `document.querySelector(`+quoted(box)+`).scrollWidth > 390`)
 		b.focusByTab(box)
-		// A key that comes before the box is drawn scrolls nothing.
+		// Keys don't scroll the box until it is drawn.
 		b.awaitDoing(`document.activeElement.scrollLeft > 0`, func() { b.press(right) })
 	}
 }
 
-// TestLongWords holds that one long word does not push the columns of a table that
-// all share out of the window.
+// TestLongWords checks that a long word doesn't push table columns out of the window.
 func TestLongWords(t *testing.T) {
 	t.Parallel()
 	b := open(t, hostFiles(t, still(ready(t, longOnce).files)), wide)

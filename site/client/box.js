@@ -1,9 +1,8 @@
-// The search interface: results below the box of the search page, and
-// below that of the dialog on other pages.
+// The search interface. It shows results on the search page and in the search dialog.
 (() => {
   "use strict";
   var api = window.atelierSearch;
-  if (!document.querySelectorAll) return; // a test, without a page
+  if (!document.querySelectorAll) return; // tests run without a page
   var kinds = { p: "rule", c: "", v: "breaks", a: "breaks", i: "", d: "keeps", s: "keeps" };
   var step = 10;
 
@@ -14,7 +13,7 @@
     return element;
   }
 
-  // marked is a text with the words of the query marked.
+  // marked highlights the query words in a text.
   function marked(text, words) {
     var out = [], at = 0;
     for (var word of text.matchAll(/[\p{L}\p{M}\p{N}]+/gu)) {
@@ -27,7 +26,7 @@
     return out.concat(text.slice(at));
   }
 
-  // excerpt is about 140 characters of a text around the first word of the query.
+  // excerpt returns about 140 characters around the first match.
   function excerpt(text, words) {
     const length = 150;
     var parts = marked(text, words), start = 0, at = parts.length > 1 ? parts[0].length : 0;
@@ -40,7 +39,7 @@
     return cut;
   }
 
-  // title is a label without the rules that a heading names in parentheses.
+  // titleOf returns the title to show for a result.
   function titleOf(r) {
     if (r.kind === "p" || r.kind === "c") return r.label.replace(/^\S+ /, "");
     if (r.kind !== "a") return r.label;
@@ -67,7 +66,7 @@
     return li;
   }
 
-  // said tells what was not looked for as it is written.
+  // said explains which query words were dropped or changed.
   function said(query, found) {
     var missing = found.missing.concat(found.similar, found.corrected.map((c) => c[0])), text = "";
     if (missing.length) text = "Nothing contains " + missing.map((w) => "“" + w + "”").join(" or ") + ".";
@@ -77,7 +76,7 @@
     return text + " Results for " + used.concat(found.similar.length ? "similar words" : []).join(" ") + ".";
   }
 
-  // grouped joins results of one page, three at most.
+  // grouped combines up to three results from the same page.
   function grouped(results) {
     var out = [], pages = new Map();
     results.forEach((r) => {
@@ -121,7 +120,7 @@
       e.preventDefault();
       if (first) first.click();
     });
-    // Arrows walk through the results, from the box and back to it.
+    // Arrow keys move between the search box and the results.
     (inPlace ? document : form.closest("dialog")).addEventListener("keydown", (e) => {
       if (e.key !== "ArrowDown" && e.key !== "ArrowUp") return;
       var stops = [input, ...list.querySelectorAll("h2 a")], at = stops.indexOf(document.activeElement);

@@ -1,7 +1,6 @@
-// The search of the site without its looks: box.js follows in the same script.
-// Package site/search makes the index and describes its scripts. Words are cut
-// here and there by the same rules, and one table of cases tests both. Ranking
-// exists only here. Shards are loaded as script elements, which works from disk.
+// Search ranking. The interface is in box.js, and package site/search builds and documents the index. Go and
+// JavaScript split words by the same rules, and share their test cases. Shards are loaded as script elements,
+// so the search works from disk.
 (() => {
   "use strict";
   var base = document.currentScript.src.replace(/[^\/]*$/, "search/");
@@ -38,9 +37,8 @@
     });
   }
 
-  // The first three families are those of evolve and evolution, of compatible and
-  // compatibility, and of idempotent and idempotency. Other words lose an ending if a
-  // vowel and another letter are left: string and need have none.
+  // The first three patterns match evolve/evolution, compatible/compatibility, and idempotent/idempotency. Other
+  // words lose a suffix only if a vowel and another letter remain, so "string" and "need" don't change.
   var ending = /^(?:([a-z]*ol)(?:ve[sd]?|ving|utions?)|([a-z]+[ai]b)(?:l(?:es?|y)|ility)|([a-z]{3,}[ae]n)(?:t(?:s|ed|ing|ly)?|c(?:y|e[sd]?|ing))|([a-z]*?[aeiouy][a-z]+?)(?:e[sd]?|s|e?ing|ion(?:s|ed|ing)?)?)$/;
   function stem(word) {
     var s = word.replace(/([a-z]{3})ie[sd]?$/, "$1y").replace(ending, "$1$2$3$4").replace(/(..)([bdgmnprst])\2$|(....l)l$/, "$1$2$3");
@@ -130,14 +128,14 @@
     return low - 1;
   }
 
-  // weightOf is the weight of a term that n units hold.
+  // weightOf returns the weight of a term that occurs in n units.
   function weightOf(n) {
     var weight = 1;
     while (n <= dir.limits[weight + 1]) weight++;
     return weight;
   }
 
-  // decode gives the lists of a shard by their terms.
+  // decode returns the posting lists of a shard, by term.
   function decode(text) {
     var s = split(text), r = s.bits;
     return new Map(s.terms.map((term) => {
@@ -151,15 +149,13 @@
     }));
   }
 
-  // shards calls visit with the number of every shard that terms may be in that
-  // start so.
+  // shards calls visit for each shard that can contain terms with a prefix.
   function shards(start, visit) {
     for (var i = Math.max(0, shardOf(start)); i <= shardOf(start + "\uffff"); i++) visit(i);
   }
 
-  // need loads what words are looked up in: first their own shards, which tell
-  // whether a short word is one, then those of what they start and of their
-  // inflections.
+  // need loads the shards for words. It loads exact matches first, to learn whether a short word exists, and
+  // then completions and inflections.
   async function need(words, alone) {
     for (var all of [false, true]) {
       var wanted = [];
@@ -184,8 +180,8 @@
     out.set(unit, old ? { fit: Math.min(fit, old.fit), score: Math.max(score, old.score) } : { fit: fit, score: score });
   }
 
-  // Eighths are what a term is worth: 8 the word itself, 7 an inflection, 4 a
-  // longer word. A fit is 0 for the title, 1 for headings, 2 for the text.
+  // Matches are weighted in eighths: 8 for the exact word, 7 for an inflection, and 4 for a completion. The fit
+  // is 0 for the title, 1 for headings, and 2 for the text.
   function addList(out, list, weight, eighths) {
     list.units.forEach((unit, i) => {
       var g = list.grades[i], c = classOf[g];
@@ -211,8 +207,7 @@
     return out;
   }
 
-  // together finds the units that have all of some words: the worst fit, and the
-  // sum of the scores.
+  // together finds the units that contain all words, with the worst fit and the total score.
   function together(words) {
     return words.map((word) => matchTerm(word)).reduce((all, found) => {
       var both = new Map();
@@ -224,8 +219,8 @@
     });
   }
 
-  // otherWays are other words for one, each as a list: synonyms, and the two
-  // halves of a word that no text has, as in "time zones" for "timezones".
+  // otherWays returns the alternatives to a word, each as a list. These are synonyms, and the halves of an
+  // unknown word, such as "time zones" for "timezones".
   function otherWays(word) {
     var ways = (dir.synonyms.get(stem(word)) || []).slice(), letters = Array.from(word);
     if (!isCode(word) && !listOf(word)) {
@@ -234,8 +229,7 @@
     return ways;
   }
 
-  // addOther adds units that say a word in another way, for less than the word is
-  // worth itself.
+  // addOther adds the units that match an alternative, with a lower score.
   function addOther(out, words) {
     together(words).forEach((m, unit) => { add(out, unit, Math.max(m.fit, 1), Math.round(m.score * .6 / words.length)); });
   }
@@ -248,8 +242,7 @@
     return out;
   }
 
-  // joined calls visit with up to four words that stand side by side, joined, and
-  // their places.
+  // joined calls visit with each compound of up to four adjacent words, and their positions.
   function joined(words, visit) {
     words.forEach((_, i) => {
       for (var j = i + 2; j <= i + 4 && words[j - 1]; j++) visit(words.slice(i, j).join("-"), i, j);
@@ -269,9 +262,8 @@
     });
   }
 
-  // find ranks the units for a query; each has a tier, a score and an index. The
-  // list says which words were looked for, which nothing contains, which of those
-  // only similar words stand for, and which were corrected, as pairs.
+  // find ranks the units for a query. Each result has a tier, a score, and an index. The list also records which
+  // words were searched, missing, matched only by similar words, or corrected.
   async function find(query) {
     var words = unique(wordsOf(query)), out = Object.assign([], { words: words, missing: [], similar: [], corrected: [] });
     if (!words.length) return out;
@@ -304,10 +296,9 @@
     return out;
   }
 
-  // correctAll replaces words that nothing contains by what they may have meant,
-  // and says so. In a long word one wrong letter is a typo, while a short word may
-  // be a word of its own that the corpus lacks. If nothing else was found, a guess
-  // is better than nothing.
+  // correctAll corrects unknown words and records the corrections. One wrong letter in a long word is probably a
+  // typo, but a short word may just be missing from the corpus. Less certain corrections apply only if nothing
+  // else matched.
   async function correctAll(out, found) {
     var none = !found.some((m) => m.size);
     for (var i = 0; i < found.length; i++) {
@@ -324,16 +315,14 @@
 
   function compare(a, b) { return a.tier - b.tier || b.score - a.score || a.index - b.index; }
 
-  // Words that ask for nothing by themselves.
+  // Stop words.
   var small = new Set(("a an the of in on at to for from by with and or vs versus as is are am be been was were do does did can could should would will may might must " +
     "how what why when where which who my our your their we i you it its he she they this that these those there not no too very any some all each every " +
     "get gets got getting use used uses using make makes made after before during than then into onto out off up down one also just still").split(" "));
 
-  // rank adds the units that were found to out, in order: ids, whole titles, then
-  // the others by score. The score is the sum of the word weights, reduced for
-  // missing query words. A word elsewhere on the page counts in part. Rows of
-  // tables are short and name a matter without explaining it, and so do registers
-  // and the roadmap. They count about half.
+  // rank appends the matches to out: ids first, then exact titles, then the rest by score. The score is the sum
+  // of the word weights, reduced for missing words. A word elsewhere on the page gets partial credit. Table
+  // rows, registers, and the roadmap count about half, because they mention topics without explaining them.
   function rank(out, found, ids) {
     var words = out.words, pages = new Map(), units = new Set(ids), all = 0;
     var parts = unique(words.filter((word) => !isCode(word)).flatMap(partsOf)).length;
@@ -371,8 +360,7 @@
     out.sort(compare);
   }
 
-  // correct gives the word that a misspelt one may have meant, and how many letters
-  // are wrong.
+  // correct returns the likely correction for a misspelled word, and the number of wrong letters.
   async function correct(word) {
     var letters = Array.from(word), most = letters.length < 8 ? 1 : 2;
     if (letters.length < 5 || !/^\p{L}+$/u.test(word)) return null;

@@ -2,12 +2,10 @@ package search
 
 import "math/bits"
 
-// alphabet are the 64 characters from # to c without the backslash: a
-// JavaScript string holds them without escapes.
+// alphabet has 64 characters that need no escaping in a JavaScript string.
 const alphabet = "#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[]^_`abc"
 
-// A bitWriter packs numbers into characters, six bits each, the first bit the
-// highest.
+// A bitWriter packs numbers into six-bit characters, most significant bit first.
 type bitWriter struct {
 	out   []byte
 	value uint64 // its lowest n bits aren't written yet
@@ -22,16 +20,14 @@ func (w *bitWriter) bits(value, n int) {
 	}
 }
 
-// gamma writes a number from 1 on in Elias's gamma code: its length in zeros,
-// then the number.
+// gamma writes a positive number in Elias gamma code.
 func (w *bitWriter) gamma(value int) {
 	n := bits.Len(uint(value))
 	w.bits(0, n-1)
 	w.bits(value, n)
 }
 
-// below writes a value of which the reader knows that it is less than n, in
-// truncated binary: the first values have one bit less.
+// below writes a value less than n in truncated binary, which saves one bit for small values.
 func (w *bitWriter) below(value, n int) {
 	size := bits.Len(uint(n - 1))
 	short := 1<<size - n
@@ -42,9 +38,8 @@ func (w *bitWriter) below(value, n int) {
 	}
 }
 
-// interpolative writes ascending numbers from low to high in Moffat and
-// Stuiver's binary interpolative code: the middle one first, then what lies on
-// either side of it. Numbers that stand close cost little, full ranges nothing.
+// interpolative writes ascending numbers between low and high in Moffat and Stuiver's binary interpolative
+// code: first the middle number, then each half. Clustered numbers need few bits, and full ranges need none.
 func (w *bitWriter) interpolative(numbers []int, low, high int) {
 	if len(numbers) == 0 {
 		return
@@ -58,7 +53,7 @@ func (w *bitWriter) interpolative(numbers []int, low, high int) {
 	w.interpolative(numbers[middle+1:], numbers[middle]+1, high)
 }
 
-// String is what was written, the last character filled with zeros.
+// String returns the output, padded with zero bits.
 func (w *bitWriter) String() string {
 	if w.n == 0 {
 		return string(w.out)

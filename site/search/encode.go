@@ -13,18 +13,16 @@ import (
 	"atelier/internal/source"
 )
 
-// The index is written as classic scripts, since those are what a page from
-// disk may load. Each calls atelierSearch with its name and one string:
+// The index consists of classic scripts, because a page that is opened from disk can load them. Each script
+// calls atelierSearch with its name and one string:
 //
-//	index     pages, and how the rest is cut
-//	t0, t1, … terms in order, with the units that hold them
-//	u0, u1, … what results show, unitsPerShard units each
-//	spelling  words that a misspelt one may have meant
+//	index     the pages, and the layout of the other shards
+//	t0, t1, … sorted terms, with the units that contain them
+//	u0, u1, … the text of results, unitsPerShard units each
+//	spelling  the words for typo correction
 //
-// Numbers are bits, six to a character of [alphabet], so that what the code
-// below saves is also saved after gzip. Term lists are sorted and front-coded: a
-// capital letter, which no folded term contains, says how much of the term
-// before is kept.
+// Numbers are packed into characters of [alphabet], which keeps them small after gzip. Term lists are sorted
+// and front-coded: a capital letter encodes the length of the prefix shared with the previous term.
 
 // A Shard is one script of the index.
 type Shard struct {
@@ -32,19 +30,18 @@ type Shard struct {
 	Text string
 }
 
-// Script is the shard as a classic script.
+// Script returns the shard as a classic script.
 func (s Shard) Script() []byte {
 	return fmt.Appendf(nil, "atelierSearch(%q,%s)\n", s.Name, quote(s.Text))
 }
 
 const (
-	separator     = "~" // between terms and bits; in neither
+	separator     = "~" // between terms and bits, which never contain it
 	unitsPerShard = 32
 	shardBytes    = 3400
 )
 
-// quote is a JavaScript string. The line separators that JSON allows and old
-// scripts do not are escaped by the encoder.
+// quote returns a JavaScript string literal. The encoder escapes U+2028 and U+2029.
 func quote(text string) string {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -53,7 +50,7 @@ func quote(text string) string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// Shards are all scripts of the index, the directory first. You can't add pages afterward.
+// Shards returns all scripts of the index, starting with the directory. You can't add pages afterward.
 func (x *Index) Shards() iter.Seq[Shard] {
 	x.finished.Do(x.finish)
 	return func(yield func(Shard) bool) {
@@ -71,10 +68,9 @@ func (x *Index) Shards() iter.Seq[Shard] {
 	}
 }
 
-// directory is, line by line: the first term of each shard; in bits the units of a
-// shard, of all, and of those that are no rows, the impacts, the most units of a term of each
-// weight, and for each unit the step to its page, modulo all pages, its length class, and the
-// parts of its title; the synonyms; then the pages, below the place they stand in.
+// directory returns the "index" shard. Line 1 has the first term of each term shard. Line 2 has packed
+// numbers: unit counts, impacts, the maximum frequency for each weight, and each unit's page, length class,
+// and title size. Line 3 has the synonyms. The remaining lines list the pages, grouped by domain.
 func (x *Index) directory(firsts []string) string {
 	var w bitWriter
 	w.gamma(unitsPerShard)
@@ -136,8 +132,7 @@ func (x *Index) termShards() (out []Shard, firsts []string) {
 	return out, firsts
 }
 
-// writePostings writes how many units hold a term and which, then how many of
-// these do not have it once in the text, which, and their grades.
+// writePostings writes the units that contain a term, followed by all grades other than bodyOnce.
 func (x *Index) writePostings(w *bitWriter, ps []posting) {
 	units := make([]int, len(ps))
 	var other []int
@@ -161,8 +156,8 @@ func (x *Index) writePostings(w *bitWriter, ps []posting) {
 	}
 }
 
-// writeTerm writes a term in front coding and returns it. What is kept is
-// counted in bytes of ASCII only, so that any language counts alike.
+// writeTerm writes a front-coded term and returns it. Only ASCII prefixes are shared, because they have the
+// same length in Go and JavaScript.
 func writeTerm(b *strings.Builder, previous, term string) string {
 	kept := 0
 	for kept < min(len(previous), len(term), 25) && previous[kept] == term[kept] && term[kept] < 0x80 {
@@ -173,10 +168,10 @@ func writeTerm(b *strings.Builder, previous, term string) string {
 	return term
 }
 
-// ViolationAddress is what the addresses of violations start with.
+// ViolationAddress is the prefix of a violation's anchor.
 const ViolationAddress = "#a-violation-"
 
-// unitShard has a line for each unit.
+// unitShard returns one line per unit.
 func unitShard(units []indexed) string {
 	lines := make([]string, len(units))
 	for i, u := range units {
@@ -185,8 +180,8 @@ func unitShard(units []indexed) string {
 	return strings.Join(lines, "\n")
 }
 
-// unitLine has the kind, label, excerpt, address, and note of a unit. An address that follows
-// from the label is a dot. Empty fields at the end are left out.
+// unitLine encodes the kind, label, excerpt, address, and note of a unit. A dot replaces an address that the
+// client can derive from the label. Trailing empty fields are omitted.
 func unitLine(u *Unit) string {
 	address := u.Address
 	if number, ok := strings.CutPrefix(u.Address, ViolationAddress); ok && u.Kind == Violation {
@@ -198,7 +193,7 @@ func unitLine(u *Unit) string {
 	return strings.TrimSuffix(strings.TrimSuffix(line, "\t"), "\t.")
 }
 
-// expectedAddress is the address that the client gives a unit without one.
+// expectedAddress returns the address that the client derives from a unit's label.
 func expectedAddress(u *Unit) string {
 	first, _, _ := strings.Cut(strings.ToLower(source.OneLine(u.Label)), " ")
 	switch u.Kind {
@@ -220,7 +215,7 @@ func expectedAddress(u *Unit) string {
 	}, source.OneLine(u.Label))
 }
 
-// spellingShard is the words, and in bits how many units hold each.
+// spellingShard encodes the words for typo correction, with the number of units that contain each word.
 func (x *Index) spellingShard() string {
 	var terms strings.Builder
 	var counts bitWriter

@@ -10,10 +10,10 @@ import (
 	"unicode/utf16"
 )
 
-// A Kind is what a unit is.
+// A Kind is the type of a unit.
 type Kind string
 
-// The kinds of units; the letters are those of the shards.
+// The kinds of units, with the letters that the shards use.
 const (
 	Document    Kind = "d" // a page and the text before its first heading
 	Section     Kind = "s"
@@ -24,26 +24,23 @@ const (
 	Entry       Kind = "i" // an id of a register
 )
 
-// A Page is a document that holds units.
+// A Page is a document that contains units.
 type Page struct {
 	// URL is relative to the site's root.
 	URL string
-	// Title is what the page is called, Place the domain it stands in or "".
+	// Place is the title of the page's domain, or "".
 	Title, Place string
 }
 
-// A Unit is what a search finds.
+// A Unit is a possible search result.
 type Unit struct {
 	Kind Kind
-	// Address is where the unit is, relative to its page: "" is the page
-	// itself, "#fragment" a place in it, "p4.html" a page beside it.
+	// Address is relative to the unit's page, such as "", "#fragment", or "p4.html".
 	Address string
-	// Label is what a result shows; Excerpt the start of its text. Note is the strip of a
-	// principle, and the domain of an anti-pattern.
+	// Label is the title of the result, and Excerpt is the start of its text. Note is the strip of a principle or
+	// the domain of an anti-pattern.
 	Label, Excerpt, Note string
-	// IDs, Title, Headings and Body are the fields that are searched: the
-	// exact names, its own words, what it stands under, the text with its
-	// code.
+	// These fields are searched. Headings has the enclosing headings, and Body includes code.
 	IDs                   []string
 	Title, Headings, Body string
 }
@@ -52,11 +49,10 @@ type Unit struct {
 const (
 	weightID, weightTitle, weightHeadings = 12000, 6000, 3000
 	saturation                            = 1200 // k1
-	lengthShare                           = 750  // b, of the body's length
+	lengthShare                           = 750  // b, for the length of the body
 )
 
-// A grade says in which field a unit has a term, and how often where that is
-// the body. Grades are sorted so that frequent ones have short codes.
+// A grade records the best field that contains a term. Common grades come first and get shorter codes.
 type grade uint8
 
 const (
@@ -68,16 +64,13 @@ const (
 	grades
 )
 
-// gradeFrequency are the weighted frequencies that a grade stands for, the
-// body's still to be divided by the norm of its length.
+// gradeFrequency has the weighted term frequency of each grade, before length normalization.
 var gradeFrequency = [grades]int{1000, 2500, weightHeadings, weightTitle, weightID}
 
-// lengthClasses are steps of the length of a unit's body, in thousandths of
-// the average; a length belongs to the first that is not below it, or the last.
+// lengthClasses are upper bounds for the length of a body, in thousandths of the average length.
 var lengthClasses = [...]int{250, 500, 750, 1000, 1400, 2000, 3000, 5000}
 
-// impact is the BM25F impact of a grade in a unit of a length class, in
-// hundredths of the weight of the term.
+// impact returns the BM25F impact of a grade for a length class, as a percentage of the term's weight.
 func impact(g grade, length int) int {
 	tf := gradeFrequency[g]
 	if g <= bodyOften {
@@ -86,7 +79,7 @@ func impact(g grade, length int) int {
 	return 100 * tf / (saturation + tf)
 }
 
-// A posting says that a unit has a term: the number of the unit, and three bits with the grade.
+// A posting records that a unit contains a term. It has the unit's number and three bits for the grade.
 type posting uint32
 
 func newPosting(unit int, g grade) posting { return posting(unit)<<3 | posting(g) }
@@ -94,7 +87,7 @@ func newPosting(unit int, g grade) posting { return posting(unit)<<3 | posting(g
 func (p posting) unit() int    { return int(p >> 3) }
 func (p posting) grade() grade { return grade(p & 7) }
 
-// An indexed is what the index keeps of a unit.
+// An is the part of a unit that the index keeps.
 type indexed struct {
 	line       string // in its shard
 	page, rank int
@@ -102,7 +95,7 @@ type indexed struct {
 	titleParts int // the number of different parts of the words in its title
 }
 
-// An Index answers queries.
+// An Index collects units and encodes them for the client.
 type Index struct {
 	pages []Page
 	units []indexed
@@ -118,7 +111,7 @@ func New(synonyms map[string][]string) *Index {
 	return &Index{postings: map[string]*[]posting{}, synonyms: synonyms}
 }
 
-// Add adds a page with its units. The index keeps none of their memory.
+// Add adds a page with its units. The index copies the strings that it keeps.
 func (x *Index) Add(p Page, units []*Unit) {
 	for _, u := range units {
 		length := x.addTerms(u.Body, bodyOnce)
@@ -126,7 +119,7 @@ func (x *Index) Add(p Page, units []*Unit) {
 		x.addTerms(u.Title, titleGrade)
 		for _, id := range u.IDs {
 			for word := range words(id) {
-				x.addTerm(word, idGrade) // the parts of an id are other names
+				x.addTerm(word, idGrade) // only the whole id, not its parts
 			}
 		}
 		x.units = append(x.units, indexed{unitLine(u), len(x.pages), u.Kind.Rank(), length, countParts(u.Title)})
@@ -156,8 +149,7 @@ func (x *Index) addTerm(term string, g grade) {
 	}
 }
 
-// finish sorts the units by the ranks of their kinds. The client recognizes rows by that, and
-// units that are close together need fewer bits.
+// finish sorts the units by rank. The client uses this order to recognize rows, and it also saves bits.
 func (x *Index) finish() {
 	units, place := make([]indexed, 0, len(x.units)), make([]int, len(x.units))
 	for rank := range ranks {
@@ -193,7 +185,7 @@ func (x *Index) averageLength() int {
 	return max(1, total/max(1, len(x.units)))
 }
 
-// rows is the number of units before the first that is a mere row of a table.
+// rows returns the position of the first unit that is a table row.
 func (x *Index) rows() int {
 	n := slices.IndexFunc(x.units, func(u indexed) bool { return u.rank == Violation.Rank() })
 	if n < 0 {
@@ -204,8 +196,7 @@ func (x *Index) rows() int {
 
 const ranks = 3
 
-// Rank is the place of units of a kind among the others: texts, then anti-patterns,
-// then rows that name a matter without explaining it.
+// Rank orders the kinds: prose first, then anti-patterns, then other table rows.
 func (k Kind) Rank() int {
 	switch k {
 	case Violation, Entry:
@@ -235,17 +226,17 @@ func lengthClass(length, average int) int {
 	return len(lengthClasses) - 1
 }
 
-// foundByParts reports whether a term is a joined word that only the text of one or two units
-// has. Such words would be a quarter of all terms, and a query finds them by their parts.
+// foundByParts reports whether a term is a compound that occurs only in the bodies of one or two units. Such
+// words would be a quarter of all terms, and queries find them by their parts.
 func foundByParts(term string, ps []posting) bool {
 	return len(ps) <= 2 && onlyInBody(ps) && !isCode(term) && len(Parts(term)) > 1
 }
 
-// weight is the inverse document frequency of a term that n of all units hold.
+// weight returns the inverse document frequency of a term that occurs in n units.
 func weight(all, n int) int { return 1 + quarterLog2(all, n) }
 
-// spells reports whether a term is one that a misspelt word may have meant:
-// letters alone, and used in several units or in a title.
+// spells reports whether to offer a term as a correction. It must have only letters, and be common or in a
+// title.
 func (x *Index) spells(term string) bool {
 	if len(term) < 4 || !letters(term) {
 		return false
@@ -258,8 +249,8 @@ func letters(word string) bool {
 	return strings.IndexFunc(word, func(r rune) bool { return !unicode.IsLetter(r) }) < 0
 }
 
-// quarterLog2 is 4·log2(n/d) rounded down, for n ≥ d ≥ 1. It is computed with
-// integers since the last bit of a logarithm differs between machines.
+// quarterLog2 returns 4·log2(n/d) rounded down, for n ≥ d ≥ 1. It uses integers, because floating-point
+// logarithms differ between machines.
 func quarterLog2(n, d int) int {
 	x := uint64(n) << 32 / uint64(d)
 	whole := bits.Len64(x) - 33
@@ -276,7 +267,7 @@ func quarterLog2(n, d int) int {
 	return out
 }
 
-// compareUTF16 orders as JavaScript compares strings.
+// compareUTF16 compares strings as JavaScript does.
 func compareUTF16(a, b string) int {
 	for i := range min(len(a), len(b)) {
 		if a[i] >= 0x80 || b[i] >= 0x80 {

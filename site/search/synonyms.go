@@ -8,14 +8,13 @@ import (
 	"strings"
 )
 
-// knownSynonyms are abbreviations and other names that engineers type, a line each:
-// what is typed, and what a text may say instead, separated by commas.
+// knownSynonyms has one line per search term: the term, a colon, and its comma-separated synonyms.
 //
 //go:embed synonyms.txt
 var knownSynonyms string
 
-// synonymLine has the synonyms that a word of the corpus answers: "db:database,sql;…".
-// Words that are typed side by side are joined by a hyphen.
+// synonymLine encodes the synonyms that occur in the corpus: "db:database,sql;…". Hyphens join the words of a
+// key.
 func (x *Index) synonymLine() string {
 	all := map[string][]string{}
 	for line := range strings.Lines(knownSynonyms) {
@@ -40,7 +39,7 @@ func (x *Index) synonymLine() string {
 	return strings.Join(out, ";")
 }
 
-// hasAll reports whether the corpus has words that start with each of some words.
+// hasAll reports whether each word is a prefix of a term in the index.
 func (x *Index) hasAll(words []string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool {
 		at, _ := slices.BinarySearchFunc(x.terms, word, compareUTF16)

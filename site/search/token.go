@@ -1,9 +1,7 @@
-// Package search makes the index of a site's search. The browser's client ranks what
-// a query finds in it. The client cuts text into the same words as this package, which
-// testdata/cases.json and a test over the whole corpus make sure of.
+// Package search builds the search index of a site. Ranking happens in the browser. The client must split text
+// into the same words as this package, and the tests of package site check that it does.
 //
-// Everything is computed with integers: the same units give the same bytes on every
-// machine and in every language.
+// All calculations use integers, so the index is the same on every machine.
 package search
 
 import (
@@ -16,13 +14,11 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// longestWord is the most letters that a joined word may have and still be a
-// term of its own; of longer ones only the parts are.
+// longestWord is the maximum length of a compound term. Longer compounds are indexed only by their parts.
 const longestWord = 48
 
-// Words are the words of a text, in order: runs of letters, marks and digits,
-// joined by single characters of "-_.:/" between them. They are folded: NFC, and
-// lower case character by character, without the rules of any language.
+// Words splits text into runs of letters, marks, and digits. A single character from "-_.:/" joins two runs.
+// Words are normalized to NFC and lowercased without locale rules.
 func Words(text string) []string { return slices.Collect(words(text)) }
 
 func words(text string) iter.Seq[string] {
@@ -49,9 +45,8 @@ func words(text string) iter.Seq[string] {
 	}
 }
 
-// Parts are the joined parts of a word; a word without joints is its only part.
-// Scripts that put no spaces between words say nowhere where a word begins: of
-// their letters each two neighbours are a part.
+// Parts splits a compound word. In scripts without spaces between words, each pair of adjacent letters is a
+// part.
 func Parts(word string) []string {
 	pieces := strings.FieldsFunc(word, joins)
 	if !isUnspaced(word) {
@@ -72,7 +67,7 @@ func Parts(word string) []string {
 	return out
 }
 
-// runs cuts text where letters of unspaced scripts and others meet.
+// runs splits text at the boundaries between unspaced scripts and other scripts.
 func runs(text string) (out [][]rune) {
 	for _, r := range text {
 		if n := len(out); n > 0 && unspaced(out[n-1][0]) == unspaced(r) {
@@ -84,9 +79,8 @@ func runs(text string) (out [][]rune) {
 	return out
 }
 
-// unspaced reports whether a letter is of a script without spaces between words:
-// Thai, Lao, Tibetan, Burmese, Khmer, Chinese, Japanese. Blocks, and not scripts, since
-// these are the same in every version of Unicode.
+// unspaced reports whether a letter belongs to a script without spaces between words: Thai, Lao, Tibetan,
+// Burmese, Khmer, Chinese, or Japanese. It tests blocks, because they don't change between Unicode versions.
 func unspaced(r rune) bool {
 	return r >= 0x0e00 && (r <= 0x109f || r >= 0x1780 && r <= 0x17ff ||
 		r >= 0x2e80 && r <= 0x9fff || r >= 0xf900 && r <= 0xfaff || r >= 0x20000 && r <= 0x3ffff)
@@ -95,8 +89,8 @@ func unspaced(r rune) bool {
 // isUnspaced reports whether a word has letters of a script without spaces.
 func isUnspaced(word string) bool { return strings.IndexFunc(word, unspaced) >= 0 }
 
-// Terms are the words of a text and the parts of the joined ones. The last letter of a run
-// without spaces is a term too, so that every letter begins one.
+// Terms returns the words of a text and the parts of its compounds. The last letter of an unspaced run is also
+// a term, so that every letter starts a term.
 func Terms(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for word := range words(text) {
@@ -142,14 +136,12 @@ func termsOf(word string) (out []string) {
 	return out
 }
 
-// The parts of Stem. The browser's client has the same patterns.
+// inWord and joins must match the patterns in the client.
 func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsMark(r) || unicode.IsNumber(r) }
 
 func joins(r rune) bool { return r == '-' || r == '_' || r == '.' || r == ':' || r == '/' }
 
-// isCode reports whether a word has the form of an id: P4, C3, D-062. Such a
-// word is found as it is or not at all: it has no prefix, no parts and no
-// correction.
+// isCode reports whether a word looks like an id, such as P4, C3, or D-062. Ids only match exactly.
 func isCode(word string) bool {
 	name, number, joined := strings.Cut(word, "-")
 	if !joined {

@@ -1,8 +1,8 @@
-// Reloads the page when the corpus has changed, and keeps its place.
+// Reloads the page when the corpus changes, and keeps the scroll position.
 (function () {
   "use strict";
   var seen = document.currentScript.getAttribute("data-seen");
-  // An error in the place of the page is not scrolled; the page comes back.
+  // Error pages don't use the scroll position, so it is still there when the page returns.
   var broken = document.body.hasAttribute("data-error");
   var key = "atelier-scroll:" + location.pathname;
   var kept = sessionStorage.getItem(key);
@@ -11,10 +11,8 @@
     window.scrollTo(0, Number(kept));
   }
 
-  // A reload would end a navigation that has begun, and with it the click that
-  // began it; the page that it leads to is fresh anyway. Where none comes, as for
-  // a download, this one is reloaded after a while. Nor may a reload come
-  // between the two halves of a click.
+  // Don't reload during a click or a navigation, because that would cancel it. If no new page arrives, as with a
+  // download, reload after a delay.
   var patience = 10000;
   var left = -patience;
   var pressed = -patience;
@@ -41,7 +39,7 @@
     location.reload();
   }
 
-  // Findings come after the page: they are taken from a fresh copy of it.
+  // Findings arrive after the page, so fetch the page again and copy them.
   function findings() {
     var request = new XMLHttpRequest();
     request.open("GET", location.pathname);
@@ -63,8 +61,8 @@
     request.send();
   }
 
-  // A browser opens six streams to one server, and no more; a page that nobody
-  // looks at needs none, and says what it shows when it is looked at again.
+  // Browsers allow only six connections per server, so hidden pages close their stream. When a page becomes
+  // visible again, it reconnects with its state token.
   var stream = null;
   function close() {
     if (stream) {

@@ -1,6 +1,5 @@
-// Package serve previews a site from memory: it renders the page that is asked
-// for, watches the corpus, and tells open pages when to load anew. A corpus that
-// cannot be loaded shows its error, never a dead server.
+// Package serve previews a site from memory. It renders pages on request, watches the corpus, and reloads open
+// pages. If the corpus can't be loaded, the server keeps running and shows the error.
 package serve
 
 import (
@@ -33,40 +32,34 @@ var errorStyle []byte
 
 // A Site renders its pages one by one.
 type Site interface {
-	// Open opens the file at a path below the site's root if the site only copies it;
-	// ok is false for any other path.
+	// Open opens a file that the site copies from the corpus. For other paths, ok is false.
 	Open(path string) (file fs.File, ok bool, err error)
-	// Render gives the file at a path below the site's root that the site makes; ok is
-	// false where the site has none.
+	// Render returns a generated file. If the site has no such file, ok is false.
 	Render(path string) (content []byte, ok bool, err error)
-	// Missing gives the page for an address at which the site has nothing; its
-	// links hold at any depth.
+	// Missing returns the 404 page. Its links work at any depth.
 	Missing() (content []byte, err error)
 }
 
-// A Source makes the site from the corpus as it is now.
+// A Source builds the site from the current corpus.
 type Source interface {
 	// Load reads the corpus. The site may lack its findings; Check adds them.
 	Load(context.Context) (Site, error)
-	// Check gives the same site with its findings. What it gives once the
-	// context has ended is not looked at.
+	// Check returns the same site with its findings. The result is ignored if the context is canceled.
 	Check(context.Context, Site) (Site, error)
 }
 
-// A Server serves one site. Make it with [New].
+// A Server serves one site. Create it with [New].
 type Server struct {
 	source Source
 	hosts  map[string]bool
-	start  string // tells the states of this server from those of others
+	start  string // distinguishes this server's states from those of earlier runs
 
 	mu    sync.RWMutex
 	state *state
 }
 
-// New is a server for hosts, names without ports, that a request may name beside
-// those of this machine and the address that it came to. Any other is refused, so
-// that no page of another site can read the preview by pointing a name at this
-// machine. It serves once [Server.Run] has loaded the corpus.
+// New returns a server that accepts requests for localhost, its own IP address, and the given host names. It
+// rejects other names to prevent DNS rebinding. Pages are available after [Server.Run] has loaded the corpus.
 func New(source Source, hosts ...string) *Server {
 	s := &Server{source: source, hosts: map[string]bool{"localhost": true, "127.0.0.1": true, "::1": true}}
 	for _, h := range hosts {
@@ -79,13 +72,11 @@ func New(source Source, hosts ...string) *Server {
 	return s
 }
 
-// grace is how long the check waits after a load, so that open pages, which load
-// anew at once, have the machine to themselves.
+// grace delays the check after a load, so that open pages can reload first.
 const grace = 30 * time.Millisecond
 
-// Run loads the corpus after each change, tells open pages, then checks it and
-// tells them again. What fails is shown in the place of every page. A change ends
-// a check that still runs.
+// Run loads and then checks the corpus after each change, and notifies open pages after both steps. If a step
+// fails, every page shows the error. A change cancels the running check.
 func (s *Server) Run(ctx context.Context, changes <-chan struct{}) {
 	var checks sync.WaitGroup
 	defer checks.Wait()
@@ -109,7 +100,7 @@ func (s *Server) Run(ctx context.Context, changes <-chan struct{}) {
 	}
 }
 
-// check checks a loaded state, unless that takes until it is over.
+// check adds the findings to a loaded state, unless ctx is canceled first.
 func (s *Server) check(ctx context.Context, loaded *state) {
 	select {
 	case <-ctx.Done():
@@ -122,15 +113,13 @@ func (s *Server) check(ctx context.Context, loaded *state) {
 	}
 }
 
-// policy is the content security policy of every page: what the site itself
-// keeps, and the connection that the live reload needs.
+// policy is the content security policy of the preview. It allows the connection for live reload.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; img-src 'self'; media-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
-// missingPage is the file that hosts show where there is none. Here the site stands
-// at the root, whatever address its configuration gives.
+// missingPage is the 404 page. The preview always serves the site at /, regardless of its configured URL.
 const missingPage = "404.html"
 
-// The addresses of the preview's own files; no page of a site begins so.
+// The paths of the preview's own files. No page uses this prefix.
 const (
 	livePath   = "/-/live.js"
 	stylePath  = "/-/error.css"
@@ -167,9 +156,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// allowed reports whether a request names this machine: by one of the names that
-// the server knows, or by the address that the request came to. A name that
-// another site points here is neither.
+// allowed reports whether the Host header is a known name or the IP address that received the request.
 func (s *Server) allowed(r *http.Request) bool {
 	host := r.Host
 	if name, _, err := net.SplitHostPort(host); err == nil {
@@ -231,7 +218,7 @@ func (s *Server) page(w http.ResponseWriter, r *http.Request) {
 	send(w, r, status, path.Ext(name), content)
 }
 
-// live adds the script that loads the page anew, and what state the page shows.
+// live adds the live reload script and the current state's token to a page.
 func live(content []byte, token string) []byte {
 	tag := `<script src="` + livePath + `" data-seen="` + token + `" defer></script>`
 	if i := bytes.LastIndex(content, []byte("</body>")); i >= 0 {
@@ -243,8 +230,7 @@ func live(content []byte, token string) []byte {
 // reloads tells the reader of an error what to do.
 const reloads = "Fix the file. The page will reload automatically."
 
-// errorPage stands in the place of a page. The errors of a corpus or configuration
-// name their place as file:line:column.
+// errorPage returns a page that shows an error.
 func errorPage(title, text, then string) []byte {
 	return fmt.Appendf(nil, `<!doctype html>
 <html lang="en">
@@ -276,12 +262,11 @@ func send(w http.ResponseWriter, r *http.Request, status int, extension string, 
 	w.Header().Set("Content-Length", fmt.Sprint(len(content)))
 	w.WriteHeader(status)
 	if r.Method == http.MethodGet {
-		_, _ = w.Write(content) // a reader that went away is no fault of ours
+		_, _ = w.Write(content) // the client may have disconnected
 	}
 }
 
-// Timeouts are those of the preview's HTTP server. Writing has none, since the
-// stream of events stays open.
+// Timeouts returns an HTTP server with timeouts. It has no write timeout, because the event stream stays open.
 func Timeouts(h http.Handler) *http.Server {
 	return &http.Server{Handler: h, ReadHeaderTimeout: 5 * time.Second, IdleTimeout: 2 * time.Minute}
 }

@@ -27,7 +27,7 @@ func (p pages) Render(name string) ([]byte, bool, error) {
 	return []byte(text), ok, nil
 }
 
-// Open gives the files in the folder copied.
+// Open returns the files in the "copied" folder.
 func (p pages) Open(name string) (fs.File, bool, error) {
 	if !strings.HasPrefix(name, "copied/") {
 		return nil, false, nil
@@ -38,12 +38,12 @@ func (p pages) Open(name string) (fs.File, bool, error) {
 
 func (p pages) Missing() ([]byte, error) { return []byte(p["404.html"]), nil }
 
-// source gives a site, or an error.
+// source returns a site, or an error.
 type source struct {
 	mu            sync.Mutex
 	site, checked Site
 	err           error
-	checking      func(context.Context) // what a check does before it ends
+	checking      func(context.Context) // called during a check
 }
 
 func (s *source) Load(context.Context) (Site, error) {
@@ -61,7 +61,7 @@ func (s *source) Check(ctx context.Context, _ Site) (Site, error) {
 	return s.checked, nil
 }
 
-// running is a server that runs, and what tells it of changes.
+// running is a running server with a way to signal changes.
 func running(t *testing.T, src *source, hosts ...string) (*Server, chan<- struct{}) {
 	s := New(src, hosts...)
 	changes := make(chan struct{}, 1)
@@ -182,8 +182,8 @@ func TestForeignHostsAndMethods(t *testing.T) {
 	}
 }
 
-// TestErrorAndRecovery holds that a corpus that breaks shows its error with its
-// place, and that the next load shows the site again.
+// TestErrorAndRecovery checks that a broken corpus shows its error and location, and that the next load
+// restores the site.
 func TestErrorAndRecovery(t *testing.T) {
 	src := &source{site: pages{"index.html": "fine"}, checked: pages{"index.html": "fine and checked"}}
 	s, changes := running(t, src)
@@ -209,8 +209,7 @@ func TestErrorAndRecovery(t *testing.T) {
 	}
 }
 
-// TestChangeEndsCheck holds that a load does not wait for the check of the state
-// before, and that what that check gives is not shown.
+// TestChangeEndsCheck checks that a load doesn't wait for the previous check, and discards its result.
 func TestChangeEndsCheck(t *testing.T) {
 	checking := make(chan struct{}, 2)
 	src := &source{site: pages{"index.html": "first"}, checked: pages{"index.html": "late"}}
@@ -237,7 +236,7 @@ func TestChangeEndsCheck(t *testing.T) {
 	}
 }
 
-// stream opens the stream of events of a page.
+// stream opens the event stream of a page.
 func stream(t *testing.T, url, seen, last string) *bufio.Reader {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -257,7 +256,7 @@ func stream(t *testing.T, url, seen, last string) *bufio.Reader {
 	return bufio.NewReader(r.Body)
 }
 
-// event reads the next event, and the state that it tells of.
+// event reads the next event and its state token.
 func event(t *testing.T, in *bufio.Reader) (name, id string) {
 	t.Helper()
 	for {
@@ -275,8 +274,8 @@ func event(t *testing.T, in *bufio.Reader) (name, id string) {
 	}
 }
 
-// TestEvents holds that an open page hears of a reload, then of findings, and a
-// page that shows an older state of what it missed.
+// TestEvents checks that an open page receives a reload and then findings, and that an outdated page catches
+// up.
 func TestEvents(t *testing.T) {
 	s, changes := running(t, &source{site: pages{}, checked: pages{}})
 	server := httptest.NewServer(s)
@@ -291,7 +290,7 @@ func TestEvents(t *testing.T) {
 	}
 	for _, c := range []struct{ seen, last, want string }{
 		{empty, "", "reload"}, {loaded, "", "findings"}, {"", "", "reload"}, {"another-1-1", "", "reload"},
-		{empty, loaded, "findings"}, // a stream that broke off and was opened again
+		{empty, loaded, "findings"}, // a reconnected stream
 	} {
 		if got, id := event(t, stream(t, server.URL, c.seen, c.last)); got != c.want || id != checked {
 			t.Errorf("a page that shows %q, last told %q, is told %s %s, want %s", c.seen, c.last, got, id, c.want)
@@ -304,8 +303,7 @@ func TestEvents(t *testing.T) {
 	}
 }
 
-// TestCopiedFile holds that a file which the site copies is served with its type, and
-// in parts.
+// TestCopiedFile checks the content type and range requests for a copied file.
 func TestCopiedFile(t *testing.T) {
 	src := &source{site: pages{"copied/a.txt": "0123456789", "404.html": "none"}}
 	src.checked = src.site

@@ -6,34 +6,31 @@ import (
 	"strings"
 )
 
-// A state is what the server shows: a site, or what hinders it. States are
-// immutable.
+// A state is a site or the error that prevented loading it. States are immutable.
 type state struct {
 	site  Site
 	fault error
-	// load counts the loads, check the checks of this one.
+	// load counts the loads, and check counts the checks since the last load.
 	load, check int
-	// next is closed when another state has taken the place of this one.
+	// next is closed when this state is replaced.
 	next chan struct{}
 }
 
-// now is the present state.
+// now returns the current state.
 func (s *Server) now() *state {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.state
 }
 
-// publish shows what a load gave.
+// publish shows the result of a load.
 func (s *Server) publish(site Site, fault error) *state {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.set(&state{site: site, fault: fault, load: s.state.load + 1})
 }
 
-// replace shows a checked site in the place of the one that it was made from,
-// unless another has come in between; one that cannot be checked is as good as
-// one that cannot be loaded.
+// replace shows the result of a check, unless there is a newer load. A failed check counts as a failed load.
 func (s *Server) replace(loaded *state, site Site, fault error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -46,7 +43,7 @@ func (s *Server) replace(loaded *state, site Site, fault error) {
 	}
 }
 
-// set makes a state the present one; the caller holds the lock.
+// set changes the current state. The caller must hold the lock.
 func (s *Server) set(to *state) *state {
 	to.next = make(chan struct{})
 	close(s.state.next)
@@ -54,18 +51,16 @@ func (s *Server) set(to *state) *state {
 	return to
 }
 
-// token names a state. A page says by it what it shows, so that a change while it
-// was loading, or while it was hidden, is not missed.
+// token identifies a state. Pages send it back, so that they don't miss changes while loading or hidden.
 func (s *Server) token(of *state) string { return fmt.Sprintf("%s%d", s.loadToken(of), of.check) }
 
 func (s *Server) loadToken(of *state) string { return fmt.Sprintf("%s-%d-", s.start, of.load) }
 
-// events is the stream by which an open page learns what has changed since the
-// state that it shows: everything, or the findings alone.
+// events streams changes to an open page: either a full reload or new findings.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	seen := r.URL.Query().Get("seen")
 	if last := r.Header.Get("Last-Event-ID"); last != "" {
-		seen = last // the browser opened a stream again that had broken off
+		seen = last // the browser reconnected
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
 	fmt.Fprint(w, "retry: 500\n\n")

@@ -15,37 +15,32 @@ import (
 	"github.com/fsnotify/fsnotify"
 )
 
-// The times of the watcher. An editor that saves by several steps (write,
-// rename, change the mode) is one change, and so are those that follow each other
-// closely, as in a checkout; but one that never ends is looked at now and then.
+// Events less than settle apart count as one change, such as a save in several steps or a checkout. If the
+// events don't stop, the watcher reports a change after longest.
 const (
 	settle  = 10 * time.Millisecond
 	longest = 200 * time.Millisecond
 	poll    = time.Second
 )
 
-// A Watcher tells of changes below a folder: by the system's notices, or by
-// looking where there are none.
+// A Watcher reports changes in a folder. It uses file system notifications, and falls back to polling.
 type Watcher struct {
 	// Dir is the absolute path of the folder, or of a symbolic link to it.
 	Dir string
-	// Files are absolute paths of single files elsewhere, which need not be
-	// there.
+	// Files are the absolute paths of other files to watch. They don't have to exist.
 	Files []string
-	// Skip says of a path below Dir, with slashes, that it does not matter:
-	// a file, or a folder with all below it.
+	// Skip reports whether to ignore a file or folder. The path is relative to Dir and uses slashes.
 	Skip func(name string) bool
-	// Changed is called once changes are noticed, and after every change.
+	// Changed is called when watching starts, and after every change.
 	Changed func()
-	// Looking is called where changes are looked for instead of told of, with
-	// the reason.
+	// Looking is called if the watcher falls back to polling.
 	Looking func(reason error, every time.Duration)
 }
 
-// errGone says that the folder itself was moved, removed or exchanged.
+// errGone means that the folder itself was moved, removed, or replaced.
 var errGone = errors.New("the folder is gone")
 
-// Run watches until ctx ends. A folder that is removed is waited for.
+// Run watches until ctx is canceled. If the folder is removed, Run waits for it to return.
 func (w *Watcher) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		err := w.listen(ctx)
@@ -60,7 +55,7 @@ func (w *Watcher) Run(ctx context.Context) {
 	}
 }
 
-// await waits until the folder is there.
+// await waits until the folder exists.
 func (w *Watcher) await(ctx context.Context) {
 	tick := time.Tick(poll / 4)
 	for {
@@ -75,15 +70,14 @@ func (w *Watcher) await(ctx context.Context) {
 	}
 }
 
-// listen calls Changed by the system's notices.
+// listen calls Changed after file system notifications.
 func (w *Watcher) listen(ctx context.Context) error {
 	notices, err := fsnotify.NewWatcher()
 	if err != nil {
 		return err
 	}
 	defer notices.Close()
-	// A folder that is held open does not tell that it is removed; the one
-	// above does.
+	// Watch the parent, because an open folder doesn't report its own removal.
 	for _, file := range append([]string{w.Dir}, w.Files...) {
 		if err := enough(notices.Add(filepath.Dir(file))); err != nil {
 			return err
@@ -107,14 +101,14 @@ func (w *Watcher) listen(ctx context.Context) error {
 			if !errors.Is(err, fsnotify.ErrEventOverflow) {
 				return err
 			}
-			// Notices were lost, those of new folders too.
+			// Events were lost, so there may be new folders to watch.
 			if err := w.add(notices, dir, dir); err != nil {
 				return err
 			}
 			due.push()
 		case event := <-notices.Events:
 			if event.Op == fsnotify.Chmod && runtime.GOOS == "darwin" {
-				continue // the system's own search changes attributes of every file that is written
+				continue // Spotlight changes the attributes of every file that is written
 			}
 			if name := filepath.Clean(event.Name); (name == w.Dir || name == dir) && event.Op&(fsnotify.Write|fsnotify.Chmod) != event.Op {
 				return errGone
@@ -135,10 +129,10 @@ func (w *Watcher) listen(ctx context.Context) error {
 	}
 }
 
-// debounce makes one change of several that follow each other.
+// debounce combines a burst of events into one change.
 type debounce struct {
 	timer *time.Timer
-	since time.Time // of the first of them
+	since time.Time // the time of the first event
 }
 
 func (d *debounce) push() {
@@ -149,19 +143,19 @@ func (d *debounce) push() {
 	d.timer.Reset(min(settle, longest-now.Sub(d.since)))
 }
 
-// matters reports whether a change of a path may be one of the site.
+// matters reports whether a change to a path can affect the site.
 func (w *Watcher) matters(dir, name string) bool {
 	if slices.Contains(w.Files, filepath.Clean(name)) {
 		return true
 	}
 	relative, err := filepath.Rel(dir, name)
 	if err != nil || !filepath.IsLocal(relative) {
-		return false // beside the folder or one of the files
+		return false // a sibling of the folder or of a watched file
 	}
 	return relative == "." || !w.Skip(filepath.ToSlash(relative))
 }
 
-// add watches what is a folder below dir, and the folders in it.
+// add watches a folder and its subfolders. It ignores files.
 func (w *Watcher) add(notices *fsnotify.Watcher, dir, name string) error {
 	return filepath.WalkDir(name, func(name string, entry fs.DirEntry, err error) error {
 		switch {
@@ -174,8 +168,7 @@ func (w *Watcher) add(notices *fsnotify.Watcher, dir, name string) error {
 	})
 }
 
-// enough is the error that a folder cannot be watched, nil where it is gone or
-// may not be read, and so is no part of the corpus.
+// enough ignores errors for missing or unreadable folders, because they aren't part of the corpus.
 func enough(err error) error {
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
 		return nil
@@ -183,7 +176,7 @@ func enough(err error) error {
 	return err
 }
 
-// look compares names, sizes and times of all files every so often.
+// look polls the names, sizes, and modification times of all files.
 func (w *Watcher) look(ctx context.Context, every time.Duration) {
 	tick := time.Tick(every)
 	before := "not polled yet"
@@ -200,7 +193,7 @@ func (w *Watcher) look(ctx context.Context, every time.Duration) {
 	}
 }
 
-// state sums up the files that matter.
+// seen returns a fingerprint of the watched files.
 func (w *Watcher) seen() string {
 	var b strings.Builder
 	note := func(name string, info fs.FileInfo, err error) {

@@ -16,14 +16,14 @@ import (
 // watched is a folder and what its watcher saw last.
 type watched struct {
 	t    *testing.T
-	dir  string // as the watcher was given it
+	dir  string // as passed to the watcher
 	file string // another file that it watches
 	// seen is the folder as it was at each call of Changed.
 	seen chan string
 	last string
 }
 
-// watching starts a watcher: by notices, or by looking.
+// watching starts a watcher that uses notifications or polling.
 func watching(t *testing.T, dir string, look bool) *watched {
 	w := &watched{t: t, dir: dir, file: filepath.Join(t.TempDir(), "other.yaml"), seen: make(chan string, 1000), last: "nothing was seen"}
 	watcher := &Watcher{
@@ -46,7 +46,7 @@ func watching(t *testing.T, dir string, look bool) *watched {
 	return w
 }
 
-// tree is what the folder and the other file hold.
+// tree returns the contents of the folder and the other file.
 func (w *watched) tree() string {
 	var b strings.Builder
 	dir, err := filepath.EvalSymlinks(w.dir)
@@ -103,8 +103,7 @@ func (w *watched) mkdir(name string) {
 	w.do(os.MkdirAll(filepath.Join(w.dir, filepath.FromSlash(name)), 0o755))
 }
 
-// TestWatch holds that the state after every kind of change is seen, in the ways
-// in which editors save and git changes a tree, by notices and by looking.
+// TestWatch checks that notifications and polling both detect the changes that editors and git make.
 func TestWatch(t *testing.T) {
 	for _, look := range []bool{false, true} {
 		t.Run(map[bool]string{false: "notices", true: "looking"}[look], func(t *testing.T) {
@@ -177,8 +176,7 @@ func TestWatch(t *testing.T) {
 	}
 }
 
-// TestWatchSymbolicLink holds that a root may be a link, which may be made to
-// lead elsewhere.
+// TestWatchSymbolicLink checks that the root can be a symbolic link whose target changes.
 func TestWatchSymbolicLink(t *testing.T) {
 	dir := t.TempDir()
 	w := &watched{t: t, dir: dir}
@@ -204,7 +202,7 @@ func TestWatchSymbolicLink(t *testing.T) {
 	w.await("written there")
 }
 
-// TestWatchSkips holds that a change which does not matter is not told of.
+// TestWatchSkips checks that ignored changes aren't reported.
 func TestWatchSkips(t *testing.T) {
 	dir := t.TempDir()
 	w := &watched{t: t, dir: dir}
@@ -215,8 +213,7 @@ func TestWatchSkips(t *testing.T) {
 	w.write("_site/page.html", "page")
 	w.write("_notes.txt", "notes")
 	w.mkdir("_new/folder")
-	// Notices come in the order of the changes: had one of those above
-	// mattered, it would be told of before this one, or with it.
+	// Events arrive in order, so any of the changes above would be reported no later than this one.
 	time.Sleep(2 * settle)
 	w.write("domains/x.md", "x")
 	var seen []string
@@ -233,7 +230,7 @@ func TestWatchSkips(t *testing.T) {
 	}
 }
 
-// TestWatchGoesOn holds that changes which never end are told of all the same.
+// TestWatchGoesOn checks that continuous changes are still reported.
 func TestWatchGoesOn(t *testing.T) {
 	dir := t.TempDir()
 	w := watching(t, dir, false)

@@ -1,6 +1,5 @@
-// Runs the browser's client under node: client.js CLIENT FOLDER < queries. For each
-// query it prints the results, by a client that answers all of them, and the
-// scripts that the first four need where nothing is loaded yet.
+// Runs the search client in Node.js: client.js CLIENT FOLDER < queries. For each query, it prints the results
+// and the scripts that a fresh client loads for the first four results.
 const fs = require("fs"), path = require("path"), vm = require("vm");
 const [client, folder] = process.argv.slice(2);
 const code = new vm.Script(fs.readFileSync(client, "utf8"));
