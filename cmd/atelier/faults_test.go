@@ -104,7 +104,7 @@ func TestSingleFaults(t *testing.T) {
 	}
 }
 
-// replace edits a text that stands once in a document.
+// replace edits a text that occurs once in a document.
 func replace(before, after string) func(*testing.T, string) string {
 	return func(t *testing.T, text string) string {
 		if strings.Count(text, before) != 1 {

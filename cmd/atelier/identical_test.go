@@ -14,9 +14,8 @@ import (
 	"time"
 )
 
-// TestBuildsAreIdentical builds this repository's corpus from two clones: at
-// other paths, with files made in another order and other file times, in another
-// time zone and language, with one processor and with eight. The sites are equal
+// TestBuildsAreIdentical builds this repository's corpus from two clones. They differ in path,
+// file order, file times, time zone, language, and number of processors. The sites are equal
 // byte for byte, dates of changes included.
 func TestBuildsAreIdentical(t *testing.T) {
 	if _, err := exec.LookPath("git"); err != nil {

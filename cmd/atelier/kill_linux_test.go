@@ -177,8 +177,8 @@ func (b *killableBuild) await(wanted func(name string) bool, ended <-chan struct
 	}
 }
 
-// kill starts a build and kills it after a part of its length from its start, of its
-// write, or of what follows the swap, and checks that the site is whole.
+// kill starts a build and kills it partway through the whole run, the write, or the cleanup. It
+// then checks that the site is complete.
 func (b *killableBuild) kill(from int, part float64) moment {
 	length := b.length[from]
 	if from == 1 {

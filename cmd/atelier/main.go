@@ -108,7 +108,7 @@ func run(ctx context.Context, env *environment) int {
 	return exitFailure
 }
 
-// exitStatus ends a command with a code that is no failure of the tool.
+// exitStatus ends a command with a code that isn't a failure of the tool.
 type exitStatus struct {
 	code    int
 	message string

@@ -26,11 +26,10 @@ func TestMain(m *testing.M) {
 	})
 }
 
-// TestScripts runs the scripts. In them "run atelier" runs it within the test, which
-// spares the start of a process, and "exits CODE atelier" also holds the exit
-// code; "each FILE REV" runs the lines of a file and shows all that they say and
-// the exit codes of those that fail; "exec atelier" is a process of its own, for
-// what concerns one: standard input, and the path of programs.
+// TestScripts runs the scripts. In a script, "run atelier" runs in the test process, and "exits
+// CODE atelier" also checks the exit code. The command "each FILE REV" runs the lines of a file, and prints
+// their output and any failing exit codes. Use "exec atelier" for a separate process, to test
+// standard input or PATH.
 func TestScripts(t *testing.T) {
 	t.Setenv("HOME", t.TempDir()) // no settings of git but those of a script
 	repository, err := filepath.Abs("../..")

@@ -80,9 +80,8 @@ func (p *preview) refreshIgnored(ctx context.Context) {
 	p.changed()
 }
 
-// open opens the root, and opens it anew where another folder has taken its
-// place. The old one stays open for pages that are being rendered, and is closed
-// when none is.
+// open opens the root, and opens it again if another folder has taken its place. The old one
+// stays open for pages that are being rendered, and is closed when none is.
 func (p *preview) open() error {
 	if p.root != nil {
 		there, err := os.Stat(p.dir)
@@ -136,8 +135,8 @@ func (p *preview) Check(ctx context.Context, s serve.Site) (serve.Site, error) {
 	}
 	p.readHistory(ctx)
 	p.refreshIgnored(ctx)
-	// What the last state leaves is collected now, while nobody waits, and not
-	// during the next save.
+	// The garbage of the last state is collected now, while nobody waits, and not during the next
+	// save.
 	runtime.GC()
 	return &loaded{state.WithFindings(found.Diagnostics), state.corpus}, nil
 }

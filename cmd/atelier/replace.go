@@ -23,9 +23,9 @@ var errChanged = errors.New("it changed while atelier was running, and nothing w
 // beforeExchange is called right before a file is replaced. Tests save the file there.
 var beforeExchange = func(name string) {}
 
-// replaceFile writes a file below root, whole or not at all. old is what the file
-// contained when it was read, or nil if it didn't exist: if that's no longer true,
-// the file stays as it is and the error is [errChanged].
+// replaceFile writes a file below root, whole or not at all. old is what the file contained
+// when it was read, or nil if it didn't exist. If that's no longer true, the file stays as it
+// is and the error is [errChanged].
 //
 // The new content is written to a spare file in the same folder, which then takes the
 // place of the file. Permissions are kept, and a symbolic link within root is

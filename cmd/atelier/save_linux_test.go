@@ -145,9 +145,8 @@ func (s *saver) end(command *exec.Cmd) (code int, output string) {
 	return command.ProcessState.ExitCode(), fmt.Sprint(command.Stdout)
 }
 
-// save saves the file after a part of the command's length, or right after the
-// command has begun to write, and returns what became of it, or "" if the command
-// had ended before.
+// save saves the file after a part of the command's length, or right after the command has
+// begun to write. It returns the outcome, or "" if the command had ended before.
 func (s *saver) save(how wayToSave, part float64, late bool) string {
 	s.t.Helper()
 	s.restore()

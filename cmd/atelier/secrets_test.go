@@ -97,9 +97,9 @@ func secretCorpus(t *testing.T, configuration string) (dir string, secrets map[s
 	return dir, secrets
 }
 
-// TestSecrets holds that a site contains nothing of a file that is hidden, ignored, or
-// outside of the corpus, in whatever way a document, a symbolic link, or the
-// configuration refers to it; and that the preview contains nothing of it either.
+// TestSecrets checks that neither the site nor the preview leaks a file that is hidden,
+// ignored, or outside the corpus. Documents, symbolic links, and the configuration all refer to
+// such files.
 func TestSecrets(t *testing.T) {
 	for name, configuration := range map[string]string{
 		"usual":       "ignore: ['ignored/**', '**/ignored.md']\n",

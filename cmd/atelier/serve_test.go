@@ -187,8 +187,8 @@ func TestServeFollowsDisk(t *testing.T) {
 	}
 }
 
-// equalsFreshBuild waits until every page that is served is that of a build of
-// what is on disk now, and until every page is the error that such a build gives.
+// equalsFreshBuild waits until every served page matches a fresh build, or shows the error of
+// that build.
 func (s *served) equalsFreshBuild(after string) {
 	s.Helper()
 	site, failure := s.freshBuild()

@@ -125,9 +125,6 @@ func TestWording(t *testing.T) {
 		if !entry.Type().IsRegular() || notOurWords.MatchString(entry.Name()) {
 			return nil
 		}
-		if filepath.Ext(path) == ".go" {
-			return nil
-		}
 		content, err := fs.ReadFile(repository, path)
 		if err != nil || !utf8.Valid(content) {
 			return err

@@ -51,7 +51,7 @@ func ReadBaseline(name string, content []byte) (*Baseline, error) {
 			return nil, fmt.Errorf("%s:%d: unresolved merge conflict; keep both sides, then run atelier baseline prune", name, number+1)
 		}
 	}
-	// Whoever takes the entries of both sides of a merge may miss a comma.
+	// Someone who keeps the entries of both sides of a merge may miss a comma.
 	text := missingComma.ReplaceAllString(file.Text, "},$1{")
 	text = lastComma.ReplaceAllString(text, "}$1]")
 	decoder := json.NewDecoder(strings.NewReader(text))

@@ -28,8 +28,7 @@ func TestBaselineForms(t *testing.T) {
 	}
 }
 
-// TestBaselineFaults holds that what is no baseline is told with its line and a
-// way out.
+// TestBaselineFaults checks that an invalid baseline is reported with its line and a remedy.
 func TestBaselineFaults(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                                  "b.json:1: invalid baseline: unexpected end of file; to create a new one, run atelier baseline write",
@@ -46,7 +45,7 @@ func TestBaselineFaults(t *testing.T) {
 	}
 }
 
-// TestPrune holds that an entry which both sides of a merge had stands once.
+// TestPrune checks that an entry from both sides of a merge is kept only once.
 func TestPrune(t *testing.T) {
 	b, err := ReadBaseline("b.json", []byte("{\"schema\": 1, \"findings\": [\n"+entryA+",\n"+entryA+",\n"+entryB+"\n]}\n"))
 	if err != nil {

@@ -1,6 +1,5 @@
-// Package check runs rules over a linked corpus. A rule is a value with a name,
-// a page and a function; everything a rule knows it reads from the corpus, and
-// everything it says it says through its [Pass].
+// Package check runs rules over a linked corpus. A rule is a value with a name, a page, and a
+// function. It reads the corpus and reports through its [Pass].
 package check
 
 import (

@@ -13,10 +13,9 @@ import (
 	"atelier/internal/source"
 )
 
-// Fingerprints names findings so that they can be recognised in another
-// revision: by rule, path, the joined text of the block they stand in, their
-// target, and their order among findings that are equal in all of these. Lines
-// are no part of it, nor is how the block is wrapped.
+// Fingerprints identifies findings across revisions. A fingerprint covers the rule, the path,
+// the text of the block, the target, and the order among otherwise equal findings. Lines are no
+// part of it, nor is how the block is wrapped.
 func Fingerprints(c *corpus.Corpus, ds []*diag.Diagnostic) []string {
 	return FingerprintsAs(c, ds, nil)
 }
@@ -84,8 +83,8 @@ func setPassages(c *corpus.Corpus, ds []*diag.Diagnostic) {
 	}
 }
 
-// blockOf is the block that a finding starts in, or nil. A finding at the mark of a list stands
-// before the item's block, and takes that.
+// blockOf is the block that a finding starts in, or nil. A finding at a list marker uses the
+// block of the item that follows.
 func blockOf(c *corpus.Corpus, d *diag.Diagnostic) *parse.Block {
 	doc := c.Document(d.File.Path)
 	if doc == nil {

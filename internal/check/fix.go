@@ -27,9 +27,9 @@ type Fixed struct {
 	Outcome Outcome
 }
 
-// Fix applies the safe fixes of a tree in memory, round after round until none
-// is left. wanted chooses the findings whose fixes are applied, of the outcome of
-// each round by their index; those that a baseline accepts are left alone.
+// Fix applies the safe fixes of a tree in memory, round after round until none is left. In each
+// round, wanted selects the findings to fix by index. Findings that a baseline accepts are left
+// alone.
 func Fix(ctx context.Context, fsys fs.FS, cfg *config.Config, all []*Rule, o Options, wanted func(*corpus.Corpus, Outcome) func(i int) bool) (*Fixed, error) {
 	f := &Fixed{Files: map[string][]byte{}, Before: map[string][]byte{}}
 	tree := &overlay{FS: fsys, files: f.Files}

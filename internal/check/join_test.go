@@ -7,8 +7,8 @@ import (
 	"atelier/internal/source"
 )
 
-// Findings of one group are shown as one, at the place in the file with the
-// definition. What the baseline accepts stays out of it.
+// Findings of one group are shown as one, at the place in the file with the definition.
+// Findings in the baseline are left out.
 func TestJoined(t *testing.T) {
 	a, b := source.NewFile("a.md", []byte("old old old")), source.NewFile("b.md", []byte("new old"))
 	found := func(file *source.File, at int, group string, safe bool) *diag.Diagnostic {

@@ -6,9 +6,8 @@ import (
 	"slices"
 )
 
-// overlay is a file system in which some files have another content. What the
-// system says about such a file on disk is hidden: a [corpus.Loader] compares it to
-// find out whether a file has changed.
+// overlay is a file system in which some files have another content. The metadata of such a
+// file is hidden: a [corpus.Loader] compares it to find out whether a file has changed.
 type overlay struct {
 	fs.FS
 	files map[string][]byte

@@ -361,9 +361,9 @@ func folders(paths []string) []string {
 	return slices.Sorted(maps.Keys(seen))
 }
 
-// MissingFiles are the files and folders that the configuration names and that do
-// not exist, as one error: their rules would be silent. What is there is asked of
-// find; the paths are those among which the nearest name is looked for.
+// MissingFiles are the files and folders that the configuration names and that do not exist, as
+// one error: their rules would be silent. The function find reports whether a path exists, and
+// paths are the candidates for suggestions.
 func (c *Config) MissingFiles(find func(path string) (exists, folder bool), paths []string) error {
 	var faults []error
 	for _, f := range c.files {

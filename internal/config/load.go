@@ -34,9 +34,8 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("%s:%d:%d: %s", e.File, e.Line, e.Column, e.Message)
 }
 
-// Known are the names that a configuration may use: those of rules and of their
-// groups, and a function that suggests the nearest of some candidates, as
-// "; did you mean X?".
+// Known contains the names of the rules and groups that a configuration may use, and a function
+// that suggests the closest match.
 type Known struct {
 	Rules []string
 	// Current returns the current name of a rule or group, "" if it was removed, and a

@@ -60,9 +60,9 @@ func (c *Corpus) ShortAddresses() []ShortAddress {
 	return out
 }
 
-// Addresses are what is published where. Pages of the site's own keep their
-// addresses, then documents do, then files, then aliases: what comes too late gets
-// another one, beside the one that it wants, and an alias none.
+// Addresses are what is published where. Built-in pages get their addresses first, then
+// documents, files, and aliases. If an address is taken, a document or file gets a similar one,
+// and an alias is dropped.
 type Addresses struct {
 	// Indexes are the pages that gather something from all documents.
 	Indexes IndexPages
@@ -71,7 +71,7 @@ type Addresses struct {
 	files     map[string]string
 	aliases   []Alias
 	clashes   []AddressClash
-	taken     map[string]string // what stands at a path, folded
+	taken     map[string]string // the owner of a path, folded
 	reserved  []string          // what the site's own pages and files claim
 	folders   map[string]bool   // folded
 }
@@ -263,7 +263,7 @@ func (t *Addresses) place(wanted, suffix, twin, what string) (got, by string) {
 	return got, by
 }
 
-// claim says what stands at a path.
+// claim records the owner of a path.
 func (t *Addresses) claim(name, what string) {
 	name = FoldPath(name)
 	t.taken[name] = what

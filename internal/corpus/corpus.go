@@ -94,7 +94,7 @@ type Document struct {
 	*parse.Document
 	Path string
 	Kind Kind
-	// Domain is the domain whose folder it stands in, or nil.
+	// Domain is the domain whose folder it is in, or nil.
 	Domain *Domain
 	// Row is its row in the manifest, or nil.
 	Row *ManifestRow
@@ -122,8 +122,7 @@ type resolved struct {
 	// Requirements are the register ids that its front matter names. They are
 	// not among its References, and their mentions stand in no block.
 	Requirements []*Reference
-	// LooseLinks are texts that were meant as links and are none, outside of
-	// generated blocks.
+	// LooseLinks are texts that were meant as links but aren't, outside of generated blocks.
 	LooseLinks []LooseLink
 	// LostDefinitions are the lines that were meant to define labels which
 	// links of the document use, and are text: the first of each paragraph.
@@ -424,9 +423,8 @@ func (c *Corpus) Destinations() []string {
 	return out
 }
 
-// Find looks a path of the tree up, which need not be that of a document: whether
-// there is a file or folder of that very name, whether it is a folder, and how
-// it is really spelt where the given path is right but for case.
+// Find reports whether a path exists with exactly this name, and whether it is a folder. If
+// only the case is wrong, it also returns the real spelling.
 func (c *Corpus) Find(name string) (exists, folder bool, spelt string) { return c.tree.find(name) }
 
 // Problems are the findings of reading the files, by path and offset.

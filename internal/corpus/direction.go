@@ -16,10 +16,10 @@ type Crossing struct {
 	Folder string
 }
 
-// Crossings are the references between domain folders, in order of path and
-// offset. Those of the core document are among them, those to it are not: core
-// may be linked from everywhere. What stands in a generated block has no
-// direction, and a link that uses a definition has that of the definition.
+// Crossings are the references between domain folders, in order of path and offset. Those of
+// the core document are among them, those to it are not: core may be linked from everywhere. A
+// link in a generated block has no direction, and a link that uses a definition has that of the
+// definition.
 func (c *Corpus) Crossings() []Crossing {
 	var out []Crossing
 	for _, ref := range c.References {

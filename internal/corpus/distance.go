@@ -12,7 +12,7 @@ func EditDistance(a, b string, bound int) int {
 		return bound + 1
 	}
 	ra, rb := appendLower(make([]rune, 0, 64), a), appendLower(make([]rune, 0, 64), b)
-	// What both start and end with costs nothing; paths share much.
+	// A common prefix or suffix costs nothing; paths share much.
 	for len(ra) > 0 && len(rb) > 0 && ra[0] == rb[0] {
 		ra, rb = ra[1:], rb[1:]
 	}

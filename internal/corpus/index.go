@@ -14,7 +14,7 @@ type inverse struct {
 	sections     map[*Principle][]*AnnotatedSection
 }
 
-// An AnnotatedSection is a section and the document it stands in.
+// An AnnotatedSection is a section and the document it is in.
 type AnnotatedSection struct {
 	Document *Document
 	*parse.Section
@@ -76,8 +76,7 @@ func (v *inverse) addStatements(d *Document) {
 	}
 }
 
-// ids are the ids that a reference to a register names; what is no range of
-// ids is listed as it stands.
+// ids are the ids that a reference to a register names; an invalid range is listed as written.
 func (r *Reference) ids() []string {
 	if ids := IDs(r.Mention); len(ids) > 0 {
 		return ids
@@ -92,8 +91,8 @@ func (r *Reference) definesAntiPattern() bool {
 		r.Mention != nil && len(r.AntiPattern.Cells) > 0 && r.Mention.Block == r.AntiPattern.Cells[0]
 }
 
-// ReferencesTo are the references to a document as a whole or to an anchor in
-// it that is no principle, in order of path and offset.
+// ReferencesTo are the references to a document as a whole or to an anchor in it that isn't a
+// principle, in order of path and offset.
 func (c *Corpus) ReferencesTo(d *Document) []*Reference { return c.inverse().documents[d] }
 
 // Citations are the references to a principle.

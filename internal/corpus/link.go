@@ -65,10 +65,10 @@ func (c *Corpus) define(paths []string) {
 	c.ByMkDocs = !c.HoldsDomains() && c.hasFile("mkdocs.yml")
 }
 
-// everythingIsRoot lets every top folder with documents start a path reference.
-// A path in a code span that starts like one may still be that of another tree
-// ("pkg/kubelet"), or one to be made: where no domain says that the folder
-// belongs to a corpus, only what resolves is a reference.
+// everythingIsRoot lets every top folder with documents start a path reference. A path in a
+// code span that starts like one may still be that of another tree ("pkg/kubelet"), or one to
+// be made. If no domain says that the folder belongs to a corpus, only what resolves is a
+// reference.
 func (c *Corpus) everythingIsRoot() {
 	if !c.HoldsDomains() {
 		c.roots = nil // review/ and matrix/ can be folders of another project

@@ -32,7 +32,7 @@ func Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Corpus, error) 
 	return new(Loader).Load(ctx, fsys, cfg)
 }
 
-// file reads a file that is no document; if it cannot be read, that is a finding.
+// file reads a file that isn't a document; if it cannot be read, that is a finding.
 func (t *tree) file(cfg *config.Config, name string) *source.File {
 	if exists, folder, _ := t.find(name); !exists || folder {
 		return nil
@@ -231,10 +231,9 @@ func (t *tree) document(name string, entry fs.DirEntry) {
 	}
 }
 
-// skipped reports whether a folder is not entered: hidden ones, drafts and built
-// sites (a leading underscore) never are, and dependencies only where a
-// collection names the folder above them. In a tree that is no corpus an underscore
-// means nothing.
+// skipped reports whether a folder is not entered: hidden ones, drafts and built sites (a
+// leading underscore) never are, and dependencies only where a collection names the folder
+// above them. In a tree that isn't a corpus an underscore means nothing.
 func skipped(cfg *config.Config, name, base string) bool {
 	if strings.HasPrefix(base, ".") || strings.HasPrefix(base, "_") && !cfg.Plain {
 		return true
@@ -396,8 +395,7 @@ func (t *tree) find(name string) (exists, isDir bool, fold string) {
 	return true, isDir, ""
 }
 
-// collectionRoot is the folder of a collection glob: what stands before its
-// first wildcard.
+// collectionRoot is the folder of a collection glob: the part before its first wildcard.
 func collectionRoot(glob string) string {
 	base, _ := doublestar.SplitPattern(glob)
 	return base

@@ -36,7 +36,7 @@ type Loader struct {
 
 // parsed is a document and what it was parsed from.
 type parsed struct {
-	size    int // of its content, which a document that is no text doesn't have
+	size    int // of its content, which a document that isn't text doesn't have
 	doc     *parse.Document
 	version version
 	settled bool // a later change of the file changes its version

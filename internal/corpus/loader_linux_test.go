@@ -27,8 +27,8 @@ func (r *readsFS) ReadFile(name string) ([]byte, error) {
 	return fs.ReadFile(r.MapFS, name)
 }
 
-// TestLoaderReads holds that a loader reads what may have changed, and no more: a
-// file of another version, and one that was as new as the clock when it was read.
+// TestLoaderReads checks that a loader rereads only files that may have changed: those with a
+// new version, and those modified when they were last read.
 func TestLoaderReads(t *testing.T) {
 	const a, b, c = "domains/a/first-principles.md", "domains/a/b.md", "domains/a/c.md"
 	fsys := fstest.MapFS{}

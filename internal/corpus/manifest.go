@@ -31,8 +31,8 @@ type Manifest struct {
 type ManifestRow struct {
 	*parse.Row
 	Path, Title string
-	// Since is the zero value where SinceText is no milestone: such a row has
-	// the place of the row above it.
+	// Since is the zero value where SinceText isn't a milestone: such a row has the place of the
+	// row above it.
 	Since     Since
 	SinceText string
 	Planned   bool

@@ -19,12 +19,11 @@ type Named struct {
 	Document    *Document
 }
 
-// Lookup finds what a name means, in any case: "messaging P4" or "messaging/P4",
-// with or without its title, "P4" where one domain alone has it, "C3", an id of a
-// register, an anti-pattern, a domain, or the path of a document or the end of
-// it. It gives an empty [Named] where nothing has the name, and an error where the
-// name says what there is none of (a number, a title or an id), or where several
-// have it.
+// Lookup finds what a name means, ignoring case. A principle is "messaging P4" or
+// "messaging/P4", with an optional title, or just "P4" if that is unique. Other names are "C3",
+// register ids, anti-patterns, domains, and paths or their endings. It returns an empty [Named]
+// for an unknown name. It returns an error for an ambiguous name, or for a wrong number, title,
+// or id.
 func (c *Corpus) Lookup(name string) (Named, error) {
 	name = strings.Join(strings.Fields(strings.ReplaceAll(name, "`", "")), " ")
 	name = strings.Trim(strings.TrimPrefix(name, "./"), "/")

@@ -85,7 +85,7 @@ type pathSearch struct {
 	left    guesses
 	found   map[string]string   // earlier results
 	files   map[string][]string // paths by their last part
-	entries map[string][]string // what is in a folder and is no document, sorted
+	entries map[string][]string // the files of a folder that aren't documents, sorted
 }
 
 // near is the path within a number of edits of a name among candidates, and the
@@ -102,9 +102,9 @@ func (s *pathSearch) near(name string, candidates []string, bound int) (best str
 	return best, bound
 }
 
-// nearest is the path that one which is gone was probably meant to be: that of a
-// document or of a file in the same folder, within a fifth of its name in edits, or
-// else of the only file of the same name in another folder; or "".
+// nearest returns the likely intended path for a missing one, or "". It prefers a document, or
+// a file in the same folder, whose name differs by at most a fifth. Otherwise, it uses the only
+// file with the same name in another folder.
 func (s *pathSearch) nearest(name string) string {
 	page := !namesFile(name)
 	if rest, ok := strings.CutSuffix(name, ".html"); ok {

@@ -103,7 +103,7 @@ type Reference struct {
 	Bare   bool
 }
 
-// A Role says where in its document a reference stands, and so what it is for.
+// A Role says where in its document a reference is, and so what it is for.
 type Role string
 
 // The roles of references.

@@ -42,8 +42,8 @@ func loadRegisters(t *testing.T, text string) *Corpus {
 	return c
 }
 
-// What an id or a range resolves to: its status, its entries, what is missing,
-// and what was meant.
+// The result for an id or a range: its status, its entries, what is missing, and what was
+// meant.
 func TestResolveIDs(t *testing.T) {
 	for text, want := range map[string]string{
 		"D-007":             "resolved [D-007] []",
@@ -132,7 +132,7 @@ func TestRequirementsOfFrontMatter(t *testing.T) {
 	}
 }
 
-// What the configuration says is no citation is none, ids too.
+// The notCitations setting also applies to ids.
 func TestIDsThatAreNoCitations(t *testing.T) {
 	cfg, err := config.Parse("atelier.yaml", []byte("notCitations: [D-3]\n"), config.Known{})
 	if err != nil {

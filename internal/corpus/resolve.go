@@ -217,8 +217,8 @@ func (r *resolver) role(b *parse.Block, m *parse.Mention) Role {
 	return InProse
 }
 
-// defines reports whether a heading that has the form of a definition stands
-// in the document that defines such things. Anywhere else it is a citation.
+// defines reports whether a heading that has the form of a definition is in the document that
+// defines such things. Anywhere else it is a citation.
 func (r *resolver) defines(m *parse.Mention) bool {
 	if m.Kind == parse.CoreMention {
 		return r.d == r.c.Core
@@ -246,9 +246,8 @@ func (r *resolver) mention(m *parse.Mention) *Reference {
 	return nil
 }
 
-// An exception is a text of the configuration that is no citation. Where a number
-// stands after its first letter, and more after that, it is one of that number
-// alone.
+// An exception is a text of the configuration that isn't a citation. If its first letter is
+// followed by a number and more text, it applies only to that number.
 type exception struct {
 	text   string
 	number int // -1 where it may be one of any
@@ -281,11 +280,10 @@ func (r *resolver) notCitation(m *parse.Mention) bool {
 	return false
 }
 
-// strict says that a number is a citation, of something that there is or not: it
-// is followed by one of the titles, or stands where only a citation may stand, in
-// headings, headers, trace and violation cells, and lists of relationships. The
-// cells that hold prose, the violation itself and the why of a trace row, may
-// speak of P99, and so may what a list says in parentheses.
+// strict reports whether a number is certainly a citation. It must be followed by a title, or
+// be in a heading, header, trace cell, violation cell, or relationship list. The cells that
+// hold prose, the violation itself and the why of a trace row, may speak of P99, and so may
+// what a list says in parentheses.
 func (r *resolver) strict(m *parse.Mention, titles []title) bool {
 	if c := claim(m, titles); c != nil && c.Of != 0 {
 		return true // the title that follows says what it is
@@ -320,8 +318,8 @@ func (r *resolver) isPhase(m *parse.Mention) bool {
 	return (r.d.Kind == KindManifest || r.d.Kind == KindRoadmap) && r.domainOf(m) == ""
 }
 
-// domainOf is the name of the domain that a principle mention names itself, or
-// by the list that it stands in.
+// domainOf is the name of the domain that a principle mention names itself, or by the list that
+// it is in.
 func (r *resolver) domainOf(m *parse.Mention) string {
 	if m.Domain != "" && r.c.folder(m.Domain) != "" {
 		return m.Domain

@@ -118,9 +118,9 @@ func listed(value any) []string {
 	return out
 }
 
-// nearestID is the registered id that a mention of an unknown one most likely
-// meant, or "": the same number written with other zeros, else one that is one
-// digit off, of several the nearest in number.
+// nearestID is the registered id that a mention of an unknown one most likely meant, or "". It
+// prefers the same number with different padding, then the closest number that differs in one
+// digit.
 func (c *Corpus) nearestID(m *parse.Mention) string { return c.searchID(m, EditDistance) }
 
 // nearestID is the same while guesses are left; an id that is gone is often named

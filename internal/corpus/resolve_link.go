@@ -142,8 +142,8 @@ func (r *resolver) fullPath(name string) string {
 	return path.Clean(r.d.Path[:strings.LastIndexByte(r.d.Path, '/')+1] + strings.ReplaceAll(name, "\\", "/"))
 }
 
-// linkTarget finds the file or folder of a Markdown link. Unlike a path in a
-// code span it names a file as it is: the ending is no part to be guessed.
+// linkTarget finds the file or folder of a Markdown link. Unlike a path in a code span it names
+// a file as it is: the extension is never guessed.
 func (r *resolver) linkTarget(ref *Reference, full string) {
 	if full == ".." || strings.HasPrefix(full, "../") {
 		ref.Status, ref.Fault, ref.Path = Dangling, Outside, full
@@ -307,9 +307,9 @@ func isHost(name string) bool {
 	return len(suffix)+1 < len(name) && (managed || strings.Contains(suffix, ".")) && !slices.Contains(files, suffix)
 }
 
-// hostOrMail reports whether a destination without a scheme is an e-mail address
-// or starts with the name of a host, "a@b.c" and "foo.com/x.md": no file of the
-// corpus was meant, unless there is one of that name.
+// hostOrMail reports whether a destination without a scheme is an e-mail address or starts with
+// the name of a host, "a@b.c" and "foo.com/x.md". No file of the corpus was meant, unless there
+// is one of that name.
 func (r *resolver) hostOrMail(destination string) bool {
 	first, _, below := strings.Cut(destination, "/")
 	ending := first[strings.LastIndexByte(first, '.')+1:]

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// page resolves a link that names no file as the address of a page, which is relative to
+// page resolves a link that names no file as the address of a page. The address is relative to
 // the folder of the document, or to the address of its own page: "a/b/" for "a/b.md".
 func (r *resolver) page(ref *Reference, name string) bool {
 	if d := r.c.pageAt(r.fullPath(name)); d != nil && !isDocument(name) {
@@ -49,9 +49,8 @@ var endings = []string{
 // namesFile reports whether a path ends like that of a file.
 func namesFile(name string) bool { return slices.Contains(endings, strings.ToLower(path.Ext(name))) }
 
-// unchecked reports whether a link that leads to nothing in the tree is right all the
-// same: it is listed in the configuration, or an address of the site of a tree without
-// domains.
+// unchecked reports whether a link that leads to nothing in the tree is right all the same. It
+// must be listed in the configuration, or an address of the site of a tree without domains.
 func (r *resolver) unchecked(destination, name string) bool {
 	return r.c.Config.Unchecked(destination) || !r.c.HoldsDomains() && strings.HasPrefix(name, "/") && !r.fromTop(name)
 }

@@ -110,8 +110,7 @@ func (c *Corpus) plannedDomain(dir string) bool {
 	return c.Manifest != nil && c.Manifest.plannedDomains[dir]
 }
 
-// folderTarget resolves a folder that is no domain: its README.md where it has
-// one.
+// folderTarget resolves a folder that isn't a domain: its README.md where it has one.
 func (r *resolver) folderTarget(ref *Reference, dir string) {
 	ref.Kind, ref.Status, ref.Path = ToDomain, Resolved, dir
 	first := r.c.Config.PrinciplesOf(dir)
@@ -162,7 +161,7 @@ func (r *resolver) fileTarget(ref *Reference, name string) {
 func (r *resolver) qualify(ref *Reference, m *parse.Mention) {
 	documents := []*Document{ref.Target}
 	if ref.Kind == ToDomain && ref.Domain != nil {
-		documents = ref.Domain.Documents // "Pattern 5" of a domain stands in any of them
+		documents = ref.Domain.Documents // "Pattern 5" of a domain can be in any of them
 	}
 	switch {
 	case m.Principle > 0:

@@ -14,9 +14,9 @@ func SentenceRange(m *parse.Mention) (start, end int) {
 	return max(s.Start, wordStart(text, m.Start-longestSentence)), max(m.End, min(s.End, wordStart(text, m.End+longestSentence)))
 }
 
-// longestSentence is how far, in bytes, a sentence is followed on either side of
-// a mention: a block of a hundred thousand mentions without a full stop must not
-// be quoted a hundred thousand times.
+// longestSentence is how far, in bytes, a sentence is followed on either side of a mention. A
+// block of a hundred thousand mentions without a full stop must not be quoted a hundred
+// thousand times.
 const longestSentence = 2000
 
 // wordStart is the first start of a word at or after an offset, which may lie
@@ -34,8 +34,7 @@ func wordStart(text string, at int) int {
 	return len(text)
 }
 
-// Sentence is the sentence that a mention stands in, for backlinks and the phase
-// index.
+// Sentence is the sentence that a mention is in, for backlinks and the phase index.
 func (c *Corpus) Sentence(m *parse.Mention) string {
 	start, end := SentenceRange(m)
 	return strings.TrimSpace(m.Block.Prose.Text[start:end])

@@ -190,8 +190,8 @@ type unreadSources struct {
 	documents map[string]*Document
 }
 
-// sourceOf is the source of a page that is no document here, such as "guide.mdx", parsed
-// for its anchors, or nil.
+// sourceOf is the source of a page that isn't a document here, such as "guide.mdx", parsed for
+// its anchors, or nil.
 func (c *Corpus) sourceOf(name string) *Document {
 	if path.Ext(name) != ".mdx" || c.HoldsDomains() {
 		return nil

@@ -6,9 +6,8 @@ import (
 	"atelier/internal/parse"
 )
 
-// TestSwallowedText holds that text directly under a table is none of its rows:
-// no document of the manifest, no decision, no anti-pattern, and no place where a
-// number must be a citation.
+// TestSwallowedText checks that text directly below a table isn't read as a row. It defines no
+// document, decision, or anti-pattern, and its numbers need not be citations.
 func TestSwallowedText(t *testing.T) {
 	c := small(t, map[string]string{
 		"MANIFEST.md": placesManifest + "See `domains/other/x.md`.\n\n" +

@@ -48,9 +48,8 @@ func (r *Reference) Claim() *Claim {
 	return nil
 }
 
-// claim tells a title from a gloss. What follows a number is a title where it
-// equals one of the titles without regard to case, or lies within an edit
-// distance of a fifth of the cited title: corpus-format §5.
+// claim tells a title from a gloss. The text after a number is a title if it equals one,
+// ignoring case. It may also differ from the cited title by up to a fifth of its length.
 func claim(m *parse.Mention, titles []title) *Claim {
 	text, start, whole := following(m)
 	if text == "" {
@@ -76,7 +75,7 @@ func claim(m *parse.Mention, titles []title) *Claim {
 		}
 	}
 	if own != "" && best != m.Number {
-		// What begins with the title of another may come near the cited one.
+		// Text that begins with the title of another may come near the cited one.
 		if n := nearPrefix(text, own, whole); n > bestLength {
 			return newClaim(m, start, text[:n], 0)
 		}
@@ -96,9 +95,9 @@ func endsTitle(rest string) bool {
 	return strings.TrimRight(rest, " .,;:") == "" || strings.HasPrefix(rest, " —") || strings.HasPrefix(rest, ";") || strings.HasPrefix(rest, ",")
 }
 
-// spanTitle is the title that a citation in a code span gives there, as in
-// `C5 Reversibility` and `domains/a/P9 Bounded Queues`, nil where it gives
-// none. What shares a code span with a number is always meant as a title.
+// spanTitle is the title that a citation in a code span gives there, as in `C5 Reversibility`
+// and `domains/a/P9 Bounded Queues`, nil where it gives none. Text that shares a code span with
+// a number is always meant as a title.
 func spanTitle(m *parse.Mention) *Claim {
 	if m.Kind == parse.PathMention {
 		if m.Title == "" {
@@ -149,9 +148,9 @@ func following(m *parse.Mention) (text string, start int, whole bool) {
 	return "", 0, false
 }
 
-// prefixFold is the length of the part of text that equals title without regard
-// to case and to the kind and number of spaces, and 0 where text does not start
-// with it or goes on within a word.
+// prefixFold is the length of the part of text that equals title without regard to case and to
+// the kind and number of spaces. It is 0 if text does not start with it or goes on within a
+// word.
 func prefixFold(text, title string) int {
 	if text == "" || title == "" || text[0]|title[0] < utf8.RuneSelf && text[0]|0x20 != title[0]|0x20 {
 		return 0 // most titles differ in their first letter

@@ -10,10 +10,9 @@ import (
 	"atelier/internal/parse"
 )
 
-// GivenTitles are the titles that the citations of a document give in the places
-// where the words after a number are always a title: in a code span, in the first
-// cell of a trace row, in the breach cell of a violation, in the annotation of a
-// heading, and in the parentheses after a primary principle of a derivation header.
+// GivenTitles returns the titles of the citations in places that require a title. These are
+// code spans, the first cells of trace rows, breach cells, heading annotations, and the primary
+// principles of a derivation header.
 func (d *Document) GivenTitles() map[*parse.Mention]*Claim {
 	g := givenTitles{}
 	for _, m := range d.Mentions {
@@ -58,8 +57,8 @@ func (g givenTitles) add(m *parse.Mention, claim *Claim) {
 	}
 }
 
-// read adds the titles in a part of a block. What is in further parentheses is a
-// remark, as in "P2 Title (P3 compounding)".
+// read adds the titles in a part of a block. Text in further parentheses is a remark, as in "P2
+// Title (P3 compounding)".
 func (g givenTitles) read(b *parse.Block, start, end int) {
 	depth, at := 0, start
 	for _, m := range b.Mentions {

@@ -64,7 +64,7 @@ func core() string {
 	var b strings.Builder
 	b.WriteString("# Core — First Principles\n")
 	for i, title := range cores {
-		fmt.Fprintf(&b, "\n### C%d. %s\n\nWhat it asks, and what its breach costs.\n", i+1, title)
+		fmt.Fprintf(&b, "\n### C%d. %s\n\nThe rule, and the costs of breaching it.\n", i+1, title)
 	}
 	return b.String()
 }

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Linear fails a test whose job takes much more than four times as long for four
-// times the size. What is quick passes at once, and what is not has three
-// attempts, so that a busy machine decides nothing.
+// Linear fails a test whose job takes much more than four times as long for four times the
+// size. A fast run passes at once, and a slow one gets three attempts, so that a busy machine
+// decides nothing.
 func Linear(t testing.TB, size int, job func(size int)) {
 	t.Helper()
 	took := func(size int) time.Duration {

@@ -6,10 +6,9 @@ import (
 	"testing"
 )
 
-// SeedFolder is the folder of real documents, and of what must be read from them,
-// that lies beside the repository on some machines: ATELIER_SEED, or
-// shared/seed-corpus beside the repository of a package two or three folders deep. It is
-// "" where there is none.
+// SeedFolder returns the optional folder of real documents and their expected results. It is
+// ATELIER_SEED, or shared/seed-corpus next to the repository for a package two or three folders
+// deep. It is "" where there is none.
 func SeedFolder() string {
 	for _, dir := range []string{os.Getenv("ATELIER_SEED"), "../../../shared/seed-corpus", "../../../../shared/seed-corpus"} {
 		if _, err := os.Stat(filepath.Join(dir, "expected.json")); err == nil && dir != "" {

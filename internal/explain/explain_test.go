@@ -205,7 +205,7 @@ func TestAmbiguousNames(t *testing.T) {
 	}
 }
 
-// What is not known is an error that says what comes near.
+// An unknown name is an error that suggests the closest match.
 func TestUnknownNames(t *testing.T) {
 	c := load(t, sample)
 	for name, want := range map[string]string{

@@ -41,7 +41,7 @@ func (p *page) hanging(first, rest, text string) {
 // An entry of a list is a place and what it says.
 type entry struct{ place, text string }
 
-// list writes a part with a number of entries, or nothing if there are none.
+// list writes a part with a number of entries, or nothing if the list is empty.
 func (p *page) list(heading string, entries []entry) {
 	if len(entries) > 0 {
 		p.part(fmt.Sprintf("%s (%d)", heading, len(entries)))

@@ -40,9 +40,9 @@ const (
 	end = "<!-- atelier:end -->"
 )
 
-// TestRewriteBlocks holds what is written, and that nothing else is touched: text
-// before, between and after, the end of the file, blocks of other makers, and all
-// of a file whose markers are wrong.
+// TestRewriteBlocks checks what is written, and that nothing else is touched. This includes
+// text before, between and after, the end of the file, blocks of other makers, and all of a
+// file whose markers are wrong.
 func TestRewriteBlocks(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"empty", "# T\n\n" + one + end + "\n", "# T\n\n" + one + "\n\nA\nB\n\n" + end + "\n"},
@@ -104,8 +104,7 @@ func TestNoHandWrittenTextIsLost(t *testing.T) {
 		file := c.Documents[0].File
 		blocks := FindBlocks(c, letters)
 		got := RewriteBlocks(file.Text, blocks)
-		// What is outside of the blocks is there in the same order, and nothing else
-		// but the blocks.
+		// The text outside the blocks keeps its order, and only the blocks are added.
 		rest, at := got, 0
 		for _, b := range blocks {
 			outside := file.Text[at:b.Span.Start]

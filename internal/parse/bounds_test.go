@@ -6,9 +6,8 @@ import (
 	"testing"
 )
 
-// TestListsOverLines holds that a list which goes one deeper with every line is
-// bounded like one on a single line, whatever stands between, and that wide lists
-// are not.
+// TestListsOverLines checks that a list which goes one deeper with every line is bounded like
+// one on a single line, whatever is between, and that wide lists are not.
 func TestListsOverLines(t *testing.T) {
 	deeper := func(depth int, line func(indent string, i int) string) string {
 		var b strings.Builder

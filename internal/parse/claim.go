@@ -65,8 +65,8 @@ func (d *Document) coverageClaims(b *Block) {
 	}
 }
 
-// readList reads the cores between two offsets. A parenthesis that speaks of
-// exceptions ("all but C3") is no list of what is touched.
+// readList reads the cores between two offsets. A parenthesis that speaks of exceptions ("all
+// but C3") isn't a list of what is touched.
 func (c *CoverageClaim) readList(b *Block, start, stop int) {
 	for word := range strings.FieldsSeq(b.Prose.Text[start:stop]) {
 		if slices.Contains(exceptionWords, strings.Trim(strings.ToLower(word), ",;:")) {

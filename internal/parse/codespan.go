@@ -65,7 +65,7 @@ func (s *scanner) citationSpan(start, end int) {
 			break
 		}
 	}
-	// What follows may only be a title, which starts with a letter.
+	// The rest may only be a title, which starts with a letter.
 	if rest := s.text[min(s.at, end):end]; s.at == first || rest != "" && !titleFollows(rest) {
 		s.found = s.found[:was]
 	}

@@ -12,13 +12,13 @@ import (
 	"atelier/internal/source"
 )
 
-// comment is an HTML comment that stands as a block of its own.
+// comment is an HTML comment that forms a block of its own.
 type comment struct {
 	span  source.Span // with its delimiters
 	body  source.Span
 	after source.Span // the next sibling block; empty where there is none
-	first bool        // stands before the first heading
-	// inline says that it stands within a text.
+	first bool        // comes before the first heading
+	// inline says that it is within a text.
 	inline bool
 }
 
@@ -76,9 +76,9 @@ func (c *collector) htmlBlock(n *ast.HTMLBlock) {
 	}
 }
 
-// blockComment reads a block of HTML that starts with a comment: it goes on to the
-// end of the line with "-->", whatever stands there. Where it holds no tag, what
-// stands behind is plain.
+// blockComment reads a block of HTML that starts with a comment: it goes on to the end of the
+// line with "-->", whatever that line contains. If it contains no tag, the text after it is
+// plain.
 func (c *collector) blockComment(n *ast.HTMLBlock, span source.Span, plain bool) {
 	span.Start += strings.Index(c.doc.File.Slice(span), "<!--")
 	whole := c.doc.File.Slice(span)
@@ -140,8 +140,8 @@ func (c *collector) nearEnd(hidden source.Span) source.Span {
 	return source.Span{}
 }
 
-// wordsOutside is the extent of the words in raw HTML that stand in no comment; empty
-// where there are none.
+// wordsOutside is the extent of the words in raw HTML that are outside comments; it may be
+// empty.
 func wordsOutside(raw string) source.Span {
 	var words source.Span
 	tokens := html.NewTokenizer(strings.NewReader(raw))
@@ -186,7 +186,7 @@ func (c *collector) inlineHTML(n *ast.RawHTML) {
 	c.readHTML(n, n.Segments.Sliced(0, n.Segments.Len()))
 }
 
-// htmlBelow records the tags below an inline whose text is no prose.
+// htmlBelow records the tags below an inline whose text isn't prose.
 func (c *collector) htmlBelow(n ast.Node) {
 	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
 		if raw, ok := child.(*ast.RawHTML); ok {

@@ -6,8 +6,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestComments holds which comments lack their end, and what stands behind others,
-// by the text at their places.
+// TestComments checks which comments lack their end, and what follows others, by the text at
+// their places.
 func TestComments(t *testing.T) {
 	for _, test := range []struct {
 		name, text string

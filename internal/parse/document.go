@@ -1,7 +1,6 @@
-// Package parse reads one Markdown file into a [Document]: what the file says
-// on its own, each part with its place. What files say together (which domain a
-// document belongs to, what a reference resolves to) is the business of package
-// corpus.
+// Package parse reads one Markdown file into a [Document]: what the file says on its own, each
+// part with its place. The meaning across files (which domain a document belongs to, what a
+// reference resolves to) is the business of package corpus.
 package parse
 
 import (
@@ -61,8 +60,8 @@ type Document struct {
 	Contributors source.Span
 	// Accidental are the lists and headings that nobody meant.
 	Accidental []AccidentalList
-	// OpenComments are the comments that lack their end, and BehindComments what
-	// stands on the line of a comment, behind it.
+	// OpenComments are the comments that lack their end, and BehindComments the text after a
+	// comment on the same line.
 	OpenComments   []OpenComment
 	BehindComments []BehindComment
 	Principles     []*Definition
@@ -93,8 +92,8 @@ type FrontMatter struct {
 	Keys map[string]source.Span
 }
 
-// A Section is a heading and what stands under it, up to the next heading of
-// the same or a higher level.
+// A Section is a heading and the content under it, up to the next heading of the same or a
+// higher level.
 type Section struct {
 	Level int
 	// Text is the heading as a reader sees it; Title is that without its
@@ -150,7 +149,7 @@ func (s *Section) Attribute() string {
 	return ""
 }
 
-// BlockKind says what kind of block prose stands in.
+// BlockKind says what kind of block prose is in.
 type BlockKind uint8
 
 // The kinds of blocks with prose.
@@ -166,7 +165,7 @@ type Block struct {
 	Span    source.Span
 	Section *Section // the innermost heading above, or nil
 	Quote   int      // depth of block quotes around it
-	Item    *Item    // the list item it stands in, or nil
+	Item    *Item    // the list item it is in, or nil
 	Table   *Table   // the table of a cell
 	Row     int      // row of a cell; -1 is the header
 	Column  int
@@ -175,7 +174,7 @@ type Block struct {
 	Mentions []*Mention
 
 	Kind BlockKind
-	// Generated says that the block stands between markers.
+	// Generated says that the block is between markers.
 	Generated bool
 	// Header says that the block is part of the derivation header, and Relation
 	// that it is an entry of the relationship list.
@@ -193,7 +192,7 @@ type Table struct {
 	// Stray is the first line of text directly below a row, if there is any. GFM reads it
 	// as a row, but it isn't among Rows.
 	Stray source.Span
-	// Generated says that the table stands between markers.
+	// Generated says that the table is between markers.
 	Generated bool
 	Item      *Item
 	Quote     int
@@ -210,8 +209,7 @@ func (t *Table) Name(column int) string {
 	return t.names[column]
 }
 
-// TableRow is the row that a cell stands in, nil for a cell of the header and for
-// what is no cell.
+// TableRow is the row that a cell is in, nil for a cell of the header and for other blocks.
 func (b *Block) TableRow() *Row {
 	if b.Table == nil || b.Row < 0 || b.Row >= len(b.Table.Rows) {
 		return nil
@@ -262,8 +260,8 @@ type Fence struct {
 	// Indented code has no fence; an unclosed one swallows what follows.
 	Indented bool
 	Closed   bool
-	// Inner is a line in it that would start a block of its own: the end of
-	// this one is then missing, and it swallows what stands in between.
+	// Inner is a line in it that would start a block of its own: the end of this one is then
+	// missing, and it swallows the text in between.
 	Inner source.Span
 	// TextSpan is the code without its fences.
 	TextSpan source.Span
@@ -327,8 +325,8 @@ func (c OpenComment) Hidden() source.Span {
 	return c.Span
 }
 
-// A BehindComment is text that is no prose, since it stands behind a comment with
-// which a line begins: Markdown takes the whole line for HTML.
+// A BehindComment is text that isn't prose, because it follows a comment with which a line
+// begins: Markdown takes the whole line for HTML.
 type BehindComment struct{ Comment, Text source.Span }
 
 // HidesText reports whether a code block or comment without an end hides a part of
@@ -348,7 +346,7 @@ type Definition struct {
 	NumberSpan, TitleSpan source.Span
 	// Statement is the source below the heading.
 	Statement source.Span
-	// Empty says that nothing stands below the heading.
+	// Empty says that nothing is below the heading.
 	Empty bool
 	// Cores are the cores of the sentences that say "derives from".
 	Cores []*Mention
@@ -412,7 +410,7 @@ type Marker struct {
 	Span  source.Span
 }
 
-// A Generated block is what stands between a begin and an end marker.
+// A Generated block is the text between a begin and an end marker.
 type Generated struct {
 	Name       string
 	Begin, End *Marker
@@ -432,10 +430,10 @@ type Ignore struct {
 	Whole  bool
 }
 
-// A Stray is a comment that is meant for the tool and that it does not heed: its
-// word is none that it knows, or it stands within a text.
+// A Stray is a comment for atelier that has no effect, because its keyword is unknown or it is
+// inside a paragraph.
 type Stray struct {
-	// Word is what stands behind "atelier:", such as "ignroe".
+	// Word is the text after "atelier:", such as "ignroe".
 	Word string
 	// Span is the comment, and WordSpan the word in it.
 	Span, WordSpan source.Span

@@ -86,8 +86,8 @@ func (b boundedMarks) Parse(parent ast.Node, block text.Reader, pc parser.Contex
 	return n
 }
 
-// cost is how many marks goldmark may look at to find the partner of a mark: one
-// where that is the nearest, which is taken off with it, or else all before it.
+// cost is how many marks goldmark may look at to find the partner of a mark. It is one if that
+// is the nearest, which is taken off with it, or else all before it.
 func (e *effort) cost(d *parser.Delimiter) int {
 	last := len(e.openers) - 1
 	switch {

@@ -27,14 +27,14 @@ const maxFrontMatter = 8 << 10
 // badYAML is the way out of front matter that is not read.
 const badYAML = "write “key: value” lines between the two lines of dashes, or remove the front matter"
 
-// metaReader is goldmark with goldmark-meta alone: it sees only blocks that
-// scanFrontMatter has found sound, since goldmark-meta takes any text between
-// two runs of dashes and writes a bad block into the page.
+// metaReader is goldmark with goldmark-meta alone. It sees only blocks that scanFrontMatter has
+// found sound, since goldmark-meta takes any text between two runs of dashes and writes a bad
+// block into the page.
 var metaReader = goldmark.New(goldmark.WithExtensions(meta.Meta))
 
-// frontMatterBlock finds the block: a first line "---" and a later line "---",
-// both at column 1, with a key on the first line that is not blank, or nothing but
-// text above the title of the page. A page that opens with a thematic break has none.
+// frontMatterBlock finds the block: a first line "---" and a later line "---", both at column
+// 1. The block must start with a key, or contain nothing but text above the title of the page.
+// A page that opens with a thematic break has none.
 func frontMatterBlock(text string) (block source.Span, body int, open bool) {
 	first, rest, _ := strings.Cut(text, "\n")
 	if strings.TrimRight(first, " \t") != "---" {
@@ -55,9 +55,9 @@ func frontMatterBlock(text string) (block source.Span, body int, open bool) {
 	return source.Span{}, 0, keyed
 }
 
-// textAboveTitle reports whether a block between two lines of dashes is text without
-// marks and blank lines, right above the title of the page: Markdown would make a
-// heading of it, and nobody means one there. A list between two rules is one.
+// textAboveTitle reports whether a block between two lines of dashes is text without marks and
+// blank lines, right above the title of the page. Markdown would make a heading of it, and
+// nobody means one there. A list between two rules is one.
 func textAboveTitle(block, below string) bool {
 	for line := range strings.Lines(block) {
 		if r, _ := utf8.DecodeRuneInString(line); !unicode.IsLetter(r) && !unicode.IsDigit(r) {

@@ -37,8 +37,8 @@ var frontKeys = map[string]frontKey{
 	}},
 }
 
-// AliasPage is the page of the site that an alias in front matter stands for: the
-// alias is the path of a Markdown file or page, from the root of the corpus.
+// AliasPage is the page of the site that an alias in front matter stands for. The alias is the
+// path of a Markdown file or page, from the root of the corpus.
 func AliasPage(alias string) (page string, ok bool) {
 	name := strings.TrimPrefix(path.Clean("/"+alias), "/")
 	name = strings.TrimSuffix(strings.TrimSuffix(name, ".md"), ".html")
@@ -103,8 +103,8 @@ func (d *Document) frontTitle(title string, at source.Span) {
 	}
 }
 
-// readTOML reads the title and the description from front matter between two lines "+++",
-// as Hugo has it, and returns the offset at which the Markdown starts, 0 if there is none.
+// readTOML reads the title and the description from front matter between two lines "+++", as
+// Hugo has it. It returns the offset at which the Markdown starts, 0 if there is none.
 func (d *Document) readTOML() int {
 	first, rest, _ := strings.Cut(d.File.Text, "\n")
 	if strings.TrimRight(first, " \t") != "+++" {
@@ -153,8 +153,8 @@ func tomlText(value string) string {
 	return text
 }
 
-// plainNode is a YAML value without its anchor or tag, nil for an alias, whose
-// value stands elsewhere, and for nothing.
+// plainNode is a YAML value without its anchor or tag, nil for an alias, whose value is
+// elsewhere, and for nothing.
 func plainNode(n yamlast.Node) yamlast.Node {
 	switch n := n.(type) {
 	case *yamlast.AnchorNode:

@@ -36,9 +36,8 @@ func documents(t testing.TB) map[string][]byte {
 	return out
 }
 
-// joined is source text as the joined prose has it: line starts without quote
-// marks and indents, lines joined by the rule of code spans or of prose, and
-// what only marks code and emphasis gone.
+// joined converts source text to joined prose. It removes quote markers, indentation, and the
+// delimiters of code and emphasis, and joins lines as code spans or prose require.
 func joined(text string, code bool) string {
 	var b strings.Builder
 	for i, line := range strings.Split(text, "\n") {

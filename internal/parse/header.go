@@ -4,9 +4,9 @@ import (
 	"strings"
 )
 
-// markHeader finds the derivation header: the first block quote before the
-// second heading of the document that says what it derives from, or at least
-// what it applies. A note that stands before it does not hide it.
+// markHeader finds the derivation header: the first block quote before the second heading of
+// the document that says what it derives from, or at least what it applies. A note before it
+// does not hide it.
 func (d *Document) markHeader() {
 	for _, phrase := range []string{"derives from", "applies "} {
 		if id := d.leadQuote(phrase); id != 0 {

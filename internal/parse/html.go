@@ -232,7 +232,7 @@ func fate(t *RawHTML, n ast.Node) Fate {
 	return Unknown
 }
 
-// pairTags finds the end tags of the tags in one part of the page: the blocks of a
+// pairTags finds the end tags of the tags in one part of the page. A part is the blocks of a
 // quote, of a list item or of the page itself, or the text of a paragraph.
 func pairTags(tags []*RawHTML) {
 	const deepest = 50 // browsers and readers bear no more

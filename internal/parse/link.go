@@ -84,8 +84,8 @@ func closingBracket(src string, open int) int {
 	return len(src)
 }
 
-// codeSpanEnd is the offset after the code span that backticks open, or 0. One
-// that ends far away, or in another paragraph, is no part of a link text.
+// codeSpanEnd is the offset after the code span that backticks open, or 0. One that ends far
+// away, or in another paragraph, isn't part of a link text.
 func codeSpanEnd(src string, open source.Span) int {
 	const longest = 4096
 	end := closingRun(src, open, min(len(src), open.End+longest))

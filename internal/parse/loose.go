@@ -30,15 +30,15 @@ type LooseLink struct {
 	Leads bool
 }
 
-// farthest is how far, in bytes, the end of a parenthesis, a label or a
-// destination is looked for: one that is never closed would be followed to the
-// end of the block again and again.
+// farthest is how far, in bytes, the end of a parenthesis, a label or a destination is looked
+// for. Otherwise, one that is never closed would be followed to the end of the block again and
+// again.
 const farthest = 1000
 
-// LooseLinks finds the texts of a block that have nearly the form of a link and
-// reach the reader as plain text: "[text][label]", "[label][]" and "[^note]" that
-// nothing defines, "[text](my file.md)", "[text] (a.md)" and "(text)[a.md]". It also
-// counts the texts in brackets that stand alone, as tags do.
+// LooseLinks finds the texts of a block that have nearly the form of a link and reach the
+// reader as plain text. Examples are "[text][label]", "[label][]" and "[^note]" that nothing
+// defines, "[text](my file.md)", "[text] (a.md)" and "(text)[a.md]". It also counts the texts
+// in brackets that stand alone, as tags do.
 func (b *Block) LooseLinks(file *source.File) (found []LooseLink, alone int) {
 	if !strings.Contains(b.Prose.Text, "[") {
 		return nil, 0
@@ -74,7 +74,7 @@ type looseScanner struct {
 	at    int
 	code  int // the next code span
 	item  bool
-	alone int  // the end of the last text in brackets that stands alone
+	alone int  // the end of the last standalone text in brackets
 	lone  int  // how many such texts there are
 	tags  bool // two such texts stood side by side: brackets are tags here
 	found []LooseLink
@@ -93,8 +93,8 @@ func (s *looseScanner) skipCode() bool {
 	return true
 }
 
-// literal reports whether the character at an offset stands in the source as
-// itself, not escaped and not as an entity, and where.
+// literal reports whether the character at an offset appears in the source as itself, not
+// escaped and not as an entity, and where.
 func (s *looseScanner) literal(offset int) (at int, ok bool) {
 	at = s.prose.Span(offset, offset+1).Start
 	if at >= len(s.src) || s.src[at] != s.text[offset] {
@@ -142,14 +142,14 @@ func (s *looseScanner) bracket() {
 	}
 }
 
-// tagBefore reports whether a text in brackets that stands alone comes right
-// before an offset: "[slow] [serial]".
+// tagBefore reports whether a standalone text in brackets comes right before an offset: "[slow]
+// [serial]".
 func (s *looseScanner) tagBefore(open int) bool {
 	return s.alone > 0 && s.alone <= open && strings.TrimSpace(s.text[s.alone:open]) == ""
 }
 
-// opensLink reports whether a bracket after the text can open a link: one that
-// stands at a word, at another bracket or at a closing mark is an index.
+// opensLink reports whether a bracket after the text can open a link: one that follows a word,
+// another bracket, or a closing mark is an index.
 func opensLink(before string) bool {
 	r, _ := utf8.DecodeLastRuneInString(before)
 	return before == "" || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_[])}", r)
@@ -300,7 +300,7 @@ func destinationAlone(text string) bool {
 	return strings.ContainsAny(text, "/.#")
 }
 
-// holdsLink reports whether a link stands between two offsets: no link holds one.
+// holdsLink reports whether a link is between two offsets: no link holds one.
 func (s *looseScanner) holdsLink(start, end int) bool {
 	links := s.prose.links
 	from := sort.Search(len(links), func(i int) bool { return links[i].Start > start })

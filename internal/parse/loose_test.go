@@ -13,7 +13,7 @@ import (
 func TestLooseLinks(t *testing.T) {
 	for _, test := range []struct {
 		name, text string
-		want       []string // what stands under the spans
+		want       []string // the text of the spans
 	}{
 		{"label that nothing defines", "See [the text][nowhere] for it.\n", []string{"nowhere"}},
 		{"at the start, in strong text, in a quote, in a cell", "[a b][one] and **[c d][two]**\n\n> [e f][three]\n\n| A |\n|---|\n| [g h][four] |\n", []string{"one", "two", "three", "four"}},

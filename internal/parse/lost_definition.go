@@ -13,8 +13,7 @@ type LostDefinition struct {
 	Label string
 	// Span is the label in its brackets.
 	Span source.Span
-	// Destination is what stands behind the colon, without a title, and
-	// DestinationSpan its place.
+	// Destination is the text after the colon, without a title, and DestinationSpan its place.
 	Destination     string
 	DestinationSpan source.Span
 	// First says that the paragraph starts with it, so that it is its own form

@@ -113,9 +113,9 @@ func isFencedParser(p parser.BlockParser) bool {
 	return bytes.Equal(p.Trigger(), []byte{'~', '`'})
 }
 
-// closedFence marks, as an attribute, a fenced block that a closing fence ended.
-// goldmark's tree does not say; an unclosed fence swallows the rest of its
-// container, and that is worth a finding.
+// closedFence marks, as an attribute, a fenced block that a closing fence ended. The goldmark
+// tree doesn't record this. An unclosed fence swallows the rest of its container, and that is
+// worth a finding.
 var closedFence = []byte("atelier-closed")
 
 type fenceWatcher struct{ parser.BlockParser }

@@ -86,7 +86,7 @@ type Mention struct {
 	// Excess says that the ranges before it name all the ids that those of a document
 	// can name.
 	Excess bool
-	// InCode says that it stands in a code span.
+	// InCode says that it is in a code span.
 	InCode bool
 	// Definition says that this mention is the heading that defines it.
 	Definition bool
@@ -111,9 +111,9 @@ func BoundRanges(text string, mentions []*Mention) {
 	}
 }
 
-// Parenthesis is the range of the block's text within the parentheses that
-// follow the mention or the code span it stands in, as the reason in "derives
-// from `C1 Correctness` (why)"; empty where none follow.
+// Parenthesis is the range of the block's text within the parentheses that follow the mention
+// or the code span it is in. An example is the reason in "derives from `C1 Correctness` (why)".
+// The range may be empty.
 func (m *Mention) Parenthesis() (start, end int) {
 	text := m.Block.Prose.Text
 	open := m.End
@@ -156,7 +156,7 @@ func (m *Mention) After() string { return m.Block.Prose.Text[m.End:] }
 // Before is the text before the mention in its block.
 func (m *Mention) Before() string { return m.Block.Prose.Text[:m.Start] }
 
-// InParentheses reports whether the mention stands in a parenthesis of its block.
+// InParentheses reports whether the mention is in a parenthesis of its block.
 func (m *Mention) InParentheses() bool {
 	before := m.Before()
 	return strings.Count(before, "(") > strings.Count(before, ")")

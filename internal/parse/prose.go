@@ -77,8 +77,8 @@ func (p *Prose) Span(start, end int) source.Span {
 	return source.Span{Start: at, End: int(p.sourceEnd(int32(end)))}
 }
 
-// anchorText is the text that GitHub makes the anchor of a heading from: a no-break
-// space, or a tag that breaks the line, is no space there.
+// anchorText is the text that GitHub makes the anchor of a heading from: a no-break space, or a
+// tag that breaks the line, isn't a space there.
 func (p *Prose) anchorText(breaks []int) string {
 	if len(breaks) == 0 {
 		return p.Text

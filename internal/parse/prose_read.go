@@ -24,7 +24,7 @@ type proseBuilder struct {
 	// pending is a soft break whose form depends on what follows it.
 	pending     bool
 	pendingSpan source.Span
-	pendingCode bool // the break stands within a code span
+	pendingCode bool // the break is within a code span
 	last        byte // last byte written, for joining
 	beforeLast  rune // the rune before it
 	lastInCode  bool
@@ -83,7 +83,7 @@ func (b *proseBuilder) inline(n ast.Node) {
 		b.write(" ", source.Span{})
 	case *ast.RawHTML:
 		b.c.inlineHTML(n)
-		// A comment or tag within a line is no text, but some tags break the line.
+		// A comment or tag within a line isn't text, but some tags break the line.
 		if pieces := b.c.doc.HTML(n); len(pieces) > 0 && pieces[0].Tag != nil && pieces[0].Tag.IsBlock() && b.out.Len() > 0 {
 			if b.flush(" "); b.last != ' ' {
 				b.c.breaks = append(b.c.breaks, b.out.Len())
@@ -269,10 +269,9 @@ func (b *proseBuilder) lineBreak(at int, inCode bool) {
 	b.pendingCode = inCode
 }
 
-// flush settles a pending line break, now that the text after it is known: it
-// joins without a space after a hyphen or slash that follows a letter (in code,
-// any character but a space), unless the hyphen hangs ("at- or below"), and is
-// a space everywhere else.
+// flush settles a pending line break, now that the text after it is known. It joins without a
+// space after a hyphen or slash that follows a letter (in code, any character but a space),
+// unless the hyphen hangs ("at- or below"). Other breaks become a space.
 func (b *proseBuilder) flush(next string) {
 	if !b.pending {
 		return

@@ -65,7 +65,7 @@ func (s *scanner) token(limit int) {
 			s.at++
 			return
 		}
-		// A letter outside ASCII belongs to the word that it stands in.
+		// A letter outside ASCII belongs to the word that it is in.
 		r, n := utf8.DecodeRuneInString(s.text[s.at:])
 		s.at += n
 		if unicode.IsLetter(r) {
@@ -87,8 +87,8 @@ func (s *scanner) token(limit int) {
 	}
 }
 
-// skipWord leaves the word that the scanner stands in, with what is joined to
-// it by hyphens, dots and slashes that a citation may not follow.
+// skipWord leaves the word that the scanner is in, with what is joined to it by hyphens, dots
+// and slashes that a citation may not follow.
 func (s *scanner) skipWord(limit int) {
 	s.at = limit - len(strings.TrimLeftFunc(s.text[s.at:limit], wordRune))
 }
@@ -243,8 +243,8 @@ func (s *scanner) id(limit int) bool {
 	return true
 }
 
-// ID reads text that is a register id, or a range of ids, and nothing else; nil
-// where it is none. The mention stands in no block.
+// ID reads text that is a register id, or a range of ids, and nothing else; nil where it is
+// none. The mention has no block.
 func ID(text string) *Mention {
 	s := &scanner{text: text}
 	if text == "" || text[0] < 'A' || text[0] > 'Z' || !s.id(len(text)) || s.at != len(text) {

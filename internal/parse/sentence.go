@@ -15,7 +15,7 @@ func (p *Prose) Sentences() []Range {
 	return *p.sentences.Load()
 }
 
-// Sentence is the sentence that a joined offset stands in.
+// Sentence is the sentence that a joined offset is in.
 func (p *Prose) Sentence(offset int) Range {
 	sentences := p.Sentences()
 	i := sort.Search(len(sentences), func(i int) bool { return sentences[i].End > offset })

@@ -177,7 +177,7 @@ func markdown(w io.Writer, f *Findings, o Options) error {
 	return err
 }
 
-// characters is the length of a line as GitHub may count it: a form sends the line end as two
+// characters is the length of a line as GitHub may count it. A form sends the line end as two
 // characters, and a character beyond the first 65,536 of Unicode counts as two.
 func characters(line string) int { return len(utf16.Encode([]rune(line))) + 1 }
 

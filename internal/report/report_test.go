@@ -25,9 +25,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// sample are findings of every kind: with another end in the same file and in
-// another, with fixes, over several lines, in a long line, in a file without
-// text, and with characters that formats must escape.
+// sample are findings of every kind. They cover related places, fixes, several lines, long
+// lines, empty files, and characters that formats must escape.
 func sample(t testing.TB) *Findings {
 	t.Helper()
 	fsys := fstest.MapFS{

@@ -26,8 +26,8 @@ type List struct {
 	// Repository is the address of the repository, for links that lead there
 	// from a pull request; "" gives paths.
 	Repository string
-	// Folder is the path of the corpus from where links start, "" or ending in a slash: the
-	// top of the repository on GitHub, else the folder that the list is written to.
+	// Folder is the path of the corpus from where links start, "" or ending in a slash. Links
+	// start at the top of the repository on GitHub, else the folder that the list is written to.
 	Folder string
 	// Omitted is the number of items that [List.Shorten] or a limit left out.
 	Omitted int
@@ -100,8 +100,8 @@ func (l *List) forGitHub() string {
 	return b.String()
 }
 
-// gitHubLength returns the length of a text as GitHub may count it: a form sends each line end as
-// two characters, and a character beyond the first 65,536 of Unicode counts as two.
+// gitHubLength returns the length of a text as GitHub may count it. A form sends each line end
+// as two characters, and a character beyond the first 65,536 of Unicode counts as two.
 func gitHubLength(text string) int {
 	n := strings.Count(text, "\n")
 	for _, r := range text {

@@ -25,9 +25,9 @@ const (
 
 // An Item is one line of a checklist.
 type Item struct {
-	// ID is made from the domain, the primary principle and the first words of
-	// the violation ("messaging/P6/unbounded-prefetch"), or kept from a
-	// sign-off; in that case, Alias is the id that it would have otherwise.
+	// ID is made from the domain, the primary principle and the first words of the violation
+	// ("messaging/P6/unbounded-prefetch"), or kept from a sign-off. In that case, Alias is the id
+	// that it would have otherwise.
 	ID, Alias string
 	Kind      Kind
 	Domain    *corpus.Domain
@@ -294,7 +294,7 @@ func (i *Item) prefix() string {
 }
 
 // trailing are words that are dropped from the end of an id.
-var trailing = strings.Fields("after and apart as at before but by for from if in into is no not of on only or over than to until when where while whose with without")
+var trailing = strings.Fields("after and apart as at before but by for from if in into no not is of on only or over than to until when where while whose with without")
 
 // slug joins the first words of a text for an id. It skips articles and relative pronouns,
 // because edits often add or remove them.

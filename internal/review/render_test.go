@@ -117,9 +117,9 @@ var hostile = []string{
 	`Wait without a bound (it \[hangs](x))`,
 }
 
-// TestListsHoldAnyText holds that no text of a corpus breaks out of its line of a
-// list: every item is one item, nothing is markup but what the list itself makes,
-// and the reader sees the words of the question.
+// TestListsHoldAnyText checks that no text of a corpus breaks out of its line of a list. Every
+// item is one item, nothing is markup but what the list itself makes, and the reader sees the
+// words of the question.
 func TestListsHoldAnyText(t *testing.T) {
 	rows := make([]string, len(hostile))
 	for n, text := range hostile {

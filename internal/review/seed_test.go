@@ -78,9 +78,9 @@ func seedRows(t *testing.T, root string) []seedRow {
 	return out
 }
 
-// TestSeedChecklist holds every format of the checklist of the seed corpus to the
-// 57 violations that were extracted by hand: each stands in exactly one item, with
-// its place, its words and its principles, merged ones with all of them.
+// TestSeedChecklist compares every format of the checklist of the seed corpus to the 57
+// violations that were extracted by hand. Each is in exactly one item, with its place, its
+// words and its principles, merged ones with all of them.
 func TestSeedChecklist(t *testing.T) {
 	root := seedRoot(t)
 	rows := seedRows(t, root)

@@ -28,7 +28,7 @@ type DiffSegment struct {
 func DiffWords(before, after string) []DiffSegment {
 	d := diffmatchpatch.New()
 	d.DiffTimeout = 0 // a result must not depend on the clock
-	// go-diff compares lines as a whole: each token stands on one.
+	// go-diff compares lines as a whole: each token gets its own line.
 	lines := func(tokens []string) string { return strings.Join(append(tokens, ""), "\n") }
 	olds, news := tokens(strings.Join(strings.Fields(before), " ")), tokens(strings.Join(strings.Fields(after), " "))
 	if start, end := common(olds, news); len(olds)+len(news)-2*(start+end) > mostTokens {

@@ -53,7 +53,7 @@ func TestReadFile(t *testing.T) {
 			if !errors.Is(err, want) && !(errors.As(want, &tooLarge) && errors.As(err, &tooLarge)) || err == nil && string(content) != "text" {
 				t.Errorf("%s: got %q and %v, want %v", name, content, err, want)
 			}
-			// What takes the place of a file after it was looked at is not read either.
+			// A file that replaces another after it was looked at is not read either.
 			file, err := RootFS(root).Open(name)
 			if err == nil {
 				_ = file.Close()

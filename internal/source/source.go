@@ -235,7 +235,7 @@ func (f *File) Slice(s Span) string {
 	return f.Text[f.clamp(s.Start):max(f.clamp(s.Start), f.clamp(s.End))]
 }
 
-// An Excerpt is the line a finding stands in, and the part of it to underline.
+// An Excerpt is the line a finding is in, and the part of it to underline.
 type Excerpt struct {
 	Line int    // number, from 1
 	Text string // the line without its end

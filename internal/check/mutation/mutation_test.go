@@ -242,9 +242,8 @@ func stale(ds []*diag.Diagnostic) bool {
 	return slices.ContainsFunc(ds, func(d *diag.Diagnostic) bool { return d.Rule == "generated/stale" })
 }
 
-// refresh rewrites the stale blocks of the matrix, as an author does after an
-// edit: a row more or less is a fault of its own kind, and the block that is
-// stale for it another one.
+// refresh rewrites the stale blocks of the matrix, as an author does after an edit. Otherwise,
+// a stale block would be a second mistake.
 func refresh(c *corpus.Corpus, files map[string][]byte) bool {
 	blocks := map[string][]*matrix.Block{}
 	for _, b := range matrix.Blocks(c) {

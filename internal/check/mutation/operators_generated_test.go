@@ -32,7 +32,7 @@ var generatedFaults = []Operator{
 				d, text := b.Document, b.Document.File.Slice(item)
 				out = append(out, replace(d, source.Span{Start: item.Start, End: item.End - 1}, "- "+strings.ToUpper(text[2:len(text)-1])),
 					insert(d, item.Start, "- one-too-many: item that no table has\n", ""))
-				if strings.HasPrefix(d.File.Text[item.End:], "- ") { // else the row that differs is no item
+				if strings.HasPrefix(d.File.Text[item.End:], "- ") { // else the row that differs isn't an item
 					out = append(out, replace(d, item, ""))
 				}
 			}
@@ -98,8 +98,8 @@ func eachBlock(f func(*corpus.Document, *parse.Generated) []Mutant) func(*Sound)
 	}
 }
 
-// markerFaults are a block within a block, a block that stands twice, and a block without
-// an end.
+// markerFaults are a block within a block, a block that appears twice, and a block without an
+// end.
 func markerFaults(d *corpus.Document, g *parse.Generated) []Mutant {
 	begin := "<!-- atelier:begin " + g.Name + " -->\n"
 	out := []Mutant{insert(d, g.End.Span.Start, begin, ""), insert(d, len(d.File.Text), "\n"+begin+"<!-- atelier:end -->\n", begin)}

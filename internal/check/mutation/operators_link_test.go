@@ -8,8 +8,8 @@ import (
 	"atelier/internal/source"
 )
 
-// earlier reports whether a document was authored before another one and
-// stands in another domain of the same collection.
+// earlier reports whether a document was authored before another one and is in another domain
+// of the same collection.
 func earlier(a, b *corpus.Document) bool {
 	return a.Row != nil && b.Row != nil && a.Row.Place < b.Row.Place && a.Domain != nil && a.Domain != b.Domain &&
 		a.Domain.First.Row != nil && a.Domain.First.Row.Place < b.Row.Place

@@ -80,7 +80,7 @@ func newTitle(old string, kind int) string {
 		return old + ", and Then Some"
 	default:
 		for words = words[:last]; len(words) > 1 && words[len(words)-1] == strings.ToLower(words[len(words)-1]); {
-			words = words[:len(words)-1] // "Failures are" is no title
+			words = words[:len(words)-1] // "Failures are" isn't a title
 		}
 	}
 	return strings.Join(words, " ")
@@ -140,7 +140,7 @@ func wrapped(text string) *regexp.Regexp {
 	return regexp.MustCompile(strings.Join(strings.Fields(regexp.QuoteMeta(text)), `[\s>]+`))
 }
 
-// hidden matches what is no prose: code blocks and generated blocks.
+// hidden matches everything but prose: code blocks and generated blocks.
 var hidden = regexp.MustCompile("(?ms)^```.*?^```$|^<!-- atelier:begin.*?^<!-- atelier:end")
 
 func proseOf(data []byte) string {

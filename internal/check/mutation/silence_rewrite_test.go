@@ -84,8 +84,8 @@ func apply(d *corpus.Document, edits []edit) string {
 	return b.String()
 }
 
-// prefixOf is what stands before an offset on its line, and what the next line of
-// the same block starts with: quote marks stay, list marks become spaces.
+// prefixOf is the text before an offset on its line, and what the next line of the same block
+// starts with: quote marks stay, list marks become spaces.
 func prefixOf(d *corpus.Document, at int) (first, next string) {
 	start := d.File.LineSpan(d.File.Line(at)).Start
 	first = d.File.Text[start:at]

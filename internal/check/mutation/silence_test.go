@@ -197,9 +197,8 @@ func model(t *testing.T, c *corpus.Corpus, v view) []string {
 	return out
 }
 
-// faultyCorpus is this repository's corpus with many faults: some documents are
-// gone, every other path is a Markdown link, and of every kind of fault that
-// stays the same however a document is written there is one.
+// faultyCorpus is this repository's corpus with some documents removed and every other path as
+// a Markdown link. It has one mistake of each kind that doesn't depend on formatting.
 func faultyCorpus(t *testing.T) fstest.MapFS {
 	files := ownCorpus(t)
 	plant(t, files)
@@ -237,7 +236,7 @@ func plant(t *testing.T, files fstest.MapFS) {
 	}
 }
 
-// lineFaults are faults of lines, which a rewrite of the lines may mend or hide.
+// lineFaults are faults of lines, which a rewrite of the lines may fix or hide.
 var lineFaults = map[string]bool{
 	"markdown/unclosed-fence": true, "markdown/unclosed-comment": true, "markdown/broken-table": true, "markdown/accidental-list": true,
 	"markdown/duplicate-text": true,

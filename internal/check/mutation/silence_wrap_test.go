@@ -9,8 +9,8 @@ import (
 	"atelier/internal/parse"
 )
 
-// rewrapped wraps paragraphs anew. A line never starts with what would be a mark
-// there, and breaks only where the joined text stays the same.
+// rewrapped wraps paragraphs again. A line never starts with what would be a mark there, and
+// breaks only where the joined text stays the same.
 func rewrapped(columns int) func(*corpus.Document) []edit {
 	return func(d *corpus.Document) []edit {
 		var out []edit
@@ -38,7 +38,7 @@ var marked = regexp.MustCompile(`(?m)^[ >]*[|#]`)
 // startsBlock matches a word that opens a block, or could, at a line's start.
 var startsBlock = regexp.MustCompile("^([-+*=]+$|\\d{1,9}[.)]$|[#>|<]|```|~~~|[-_*=]{3,}|\\[[^\\]]*\\]:|:?-+:?)")
 
-// wrap joins the lines of a paragraph and breaks them anew.
+// wrap joins the lines of a paragraph and breaks them again.
 func wrap(raw string, columns int, first, next string) string {
 	var out strings.Builder
 	column := utf8.RuneCountInString(first)
@@ -47,7 +47,7 @@ func wrap(raw string, columns int, first, next string) string {
 			out.WriteString(hardBreaks.FindAllString(raw, -1)[i-1] + next)
 			column = utf8.RuneCountInString(next)
 		}
-		line := "" // what stands on the line so far
+		line := "" // the text on the line so far
 		for _, w := range words(part) {
 			size := utf8.RuneCountInString(w.text)
 			breaks := line != "" && w.breaks && column+len(w.gap)+size > columns && !startsBlock.MatchString(w.text)

@@ -6,9 +6,9 @@ import (
 	"atelier/internal/corpus"
 )
 
-// A linkKey is a document path as cross-links are compared: without its
-// ending, without regard to case, and a domain's first-principles as the domain
-// itself, which is how most links name it.
+// A linkKey is a document path for comparing cross-links, ignoring its extension and case. A
+// domain's first-principles file has the key of the domain, because most links name it that
+// way.
 type linkKey string
 
 func keyOf(name string) linkKey {
@@ -19,9 +19,8 @@ func keyOf(name string) linkKey {
 // folder returns the key of the folder above, or "".
 func (k linkKey) folder() linkKey { return k[:max(0, strings.LastIndexByte(string(k), '/'))] }
 
-// linkedPaths are the paths that a reference leads to: the one it resolves to
-// or is looked for at and, where that is a slip of the pen, the one that was
-// meant.
+// linkedPaths returns the target path of a reference and, if the path has a typo, the intended
+// one.
 func linkedPaths(ref *corpus.Reference) []string {
 	switch ref.Kind {
 	case corpus.ToCore, corpus.ToAntiPattern, corpus.ToID:

@@ -12,7 +12,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// What follows is about mistakes that rules of other groups report: none of them has a
+// The following tests cover mistakes that rules of other groups report: none of them has a
 // second finding.
 
 const (
@@ -21,7 +21,7 @@ const (
 	manifestPath = "MANIFEST.md"
 )
 
-// An edit replaces a text of a file that stands there once.
+// An edit replaces a text of a file that occurs there once.
 type edit struct{ path, before, after string }
 
 // changedBase is the base corpus of the cases with a few edits.

@@ -104,8 +104,8 @@ func quoteLines(file *source.File, span source.Span) []diag.Edit {
 	return edits
 }
 
-// headerSkeleton is a header made from what the body names: primary what its
-// headings are annotated with. Whoever applies it still has to judge that.
+// headerSkeleton is a header made from what the body names: primary what its headings are
+// annotated with. The person who applies it still has to judge that.
 func headerSkeleton(d *corpus.Document) *diag.Fix {
 	if d.Title == "" {
 		return nil

@@ -165,9 +165,9 @@ func keepPlacedLinks(p *check.Pass, crossings []corpus.Crossing) {
 	}
 }
 
-// misplacedRow is the finding for the row of the manifest whose milestone makes the most links
-// go back, if all of them would be right with the milestone of a neighbor: that is one typo,
-// and not a fault of each link. It is nil if there is no such row.
+// misplacedRow reports the manifest row whose milestone causes the most back-links, if a
+// neighbor's milestone would fix them all. In that case, the mistake is one typo. It is nil if
+// there is no such row.
 func misplacedRow(c *corpus.Corpus, all []*placedLink) *diag.Diagnostic {
 	if !slices.ContainsFunc(all, (*placedLink).goesBack) {
 		return nil

@@ -14,7 +14,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// edit replaces a text that stands once in a file of the base corpus.
+// edit replaces a text that occurs once in a file of the base corpus.
 type edit struct{ file, before, after string }
 
 const (
@@ -188,8 +188,8 @@ func TestManifestRowsAreNoReferences(t *testing.T) {
 	}
 }
 
-// TestGeneratedText leaves what stands in a generated block alone, and does not
-// count it as a link either.
+// TestGeneratedText leaves the text in a generated block alone, and does not count it as a link
+// either.
 func TestGeneratedText(t *testing.T) {
 	begin, end := "\n<!-- atelier:begin block -->\n\n", "\n<!-- atelier:end -->\n"
 	selected, err := check.Select(rules.All(), []string{"link", "markdown/accidental-list"}, nil)

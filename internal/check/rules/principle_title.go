@@ -135,9 +135,9 @@ func reportTitles(p *check.Pass, book *rulebook, citations func(i int) []*corpus
 	}
 }
 
-// wrong are the citations of a principle with another title than its own. In prose,
-// words after the number are a remark unless they are a title: one that comes near,
-// that of another principle, or one that a wrong citation elsewhere gives as well.
+// wrong are the citations of a principle with another title than its own. In prose, words after
+// the number are a remark unless they are a title. This includes near matches, titles of other
+// principles, and titles from other wrong citations.
 func (b *titleBook) wrong(def *parse.Definition, refs []*corpus.Reference) (out []*wrongTitle, right int) {
 	var of *titled
 	stale := map[string]bool{}
