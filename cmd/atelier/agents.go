@@ -62,9 +62,9 @@ func newAgents(a *app) *cobra.Command {
 	sync := &cobra.Command{
 		Use:   "sync",
 		Short: "Update the files that coding agents read",
-		Long: `Writes to the current folder a section in AGENTS.md, a skill for reviews, and
-rules for tests, migrations, user interfaces, and workflows. The rules are for
-Claude Code, and for Copilot and Cursor if there is a .github or .cursor folder.
+		Long: `Writes a section in AGENTS.md, a review skill, and rule files to the current
+folder. The rules cover tests, migrations, user interfaces, and workflows. They
+are for Claude Code, and for Copilot and Cursor if .github or .cursor exists.
 
 atelier changes only the text between its atelier:begin and atelier:end markers.
 If a file exists without markers, the command fails.`,

@@ -21,7 +21,7 @@ func newMCP(a *app) *cobra.Command {
 		Use:   "mcp",
 		Short: "Give coding agents your rules as tools",
 		Long: `Starts a server for the Model Context Protocol on stdin and stdout. It has three
-tools, which only read, and only in the corpus:
+read-only tools, which are limited to the corpus:
 
   principles_for   the items that matter for a diff, or the principles for paths
   explain          what an id or a principle means

@@ -74,7 +74,7 @@ shows an item only if the diff contains evidence for it.`,
 	flags.StringVar(&f.since, "since", "", "include only items that changed since the merge base with `REV`")
 	flags.StringVar(&f.pathsFrom, "paths-from", "", "read the paths of a change from `FILE`; - means stdin")
 	flags.StringVar(&f.diff, "diff", "", "include only items that the diff in `FILE` shows evidence for; - means stdin")
-	flags.IntVar(&f.limit, "limit", 10, "with --diff: largest `NUMBER` of items")
+	flags.IntVar(&f.limit, "limit", 10, "with --diff: maximum `NUMBER` of items")
 	flags.BoolVar(&f.explain, "explain", false, "with --diff: show the score of each item")
 	flags.BoolVar(&f.duties, "duties", false, "add sentences with must, should, or never; works in any folder of Markdown files")
 	for _, other := range []string{"audience", "duties", "paths-from"} {
