@@ -56,11 +56,13 @@ func TestDocs(t *testing.T) {
 	}
 }
 
-// TestDocsLinks checks the documentation with atelier itself.
+// TestDocsLinks checks the documentation with atelier itself, both alone and as part of this
+// repository's corpus. In the corpus, the ids in its examples count as references.
 func TestDocsLinks(t *testing.T) {
-	out := output(t, "check", "-C", "../../docs", "--fail-on", "warning", "--format", "concise")
-	if len(out) > 0 {
-		t.Errorf("%s", out)
+	for _, root := range []string{"../../docs", "../.."} {
+		if out := output(t, "check", "-C", root, "--format", "concise"); len(out) > 0 {
+			t.Errorf("%s", out)
+		}
 	}
 }
 
