@@ -125,7 +125,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 // mostColumns limits the matrix if there are no core principles, because rules can then name any number.
 const mostColumns = 32
 
-// columns returns the core principles, or the numbers that rules name if there are none.
+// columns returns the core principles, or the numbers that rules name if the corpus defines none.
 func (s *builder) columns(page string) []row {
 	var out []row
 	for _, core := range s.corpus.Cores {
