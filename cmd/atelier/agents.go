@@ -9,11 +9,14 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"text/template"
 
 	"github.com/spf13/cobra"
 
+	"atelier/internal/diag"
+	"atelier/internal/parse"
 	"atelier/internal/report"
 	"atelier/internal/review"
 	"atelier/internal/source"
@@ -95,24 +98,21 @@ func (a *app) syncAgents(ctx context.Context, checkOnly bool) error {
 	if err != nil {
 		return err
 	}
-	stale := 0
-	for _, f := range files {
-		old, err := contentOf(here.FS(), f.name)
-		if err != nil {
+	for n := range files { // first, so that nothing is written if one file has wrong markers
+		f := &files[n]
+		if f.old, err = contentOf(here.FS(), f.name); err != nil {
 			return fmt.Errorf("cannot read %s: %w", f.name, reason(err))
 		}
-		content, err := withBlock(f.name, string(old), f.after)
-		if err != nil {
+		if f.content, err = withBlock(f.name, f.old, f.after); err != nil {
 			return err
 		}
-		if old != nil && content == string(old) {
-			continue
-		}
-		stale++
+	}
+	files = slices.DeleteFunc(files, func(f rewrite) bool { return bytes.Equal(f.old, f.content) })
+	for _, f := range files {
 		if checkOnly {
-			_, err = fmt.Fprint(a.env.stdout, report.UnifiedDiff(f.name, string(old), content))
+			_, err = fmt.Fprint(a.env.stdout, report.UnifiedDiff(f.name, string(f.old), string(f.content)))
 		} else if err = here.MkdirAll(path.Dir(f.name), 0o755); err == nil {
-			if err = replaceFile(here, f.name, old, []byte(content)); err == nil {
+			if err = replaceFile(here, f.name, f.old, f.content); err == nil {
 				a.note("wrote %s", f.name)
 			}
 		}
@@ -120,8 +120,8 @@ func (a *app) syncAgents(ctx context.Context, checkOnly bool) error {
 			return err
 		}
 	}
-	if checkOnly && stale > 0 {
-		return findings("%s outdated: run atelier agents sync", source.Count(stale, "file"))
+	if checkOnly && len(files) > 0 {
+		return findings("%s outdated: run atelier agents sync", source.Count(len(files), "file"))
 	}
 	return nil
 }
@@ -163,19 +163,23 @@ func (a *app) agentFiles(o *opened, here *os.Root) ([]rewrite, error) {
 }
 
 // withBlock replaces the text between the markers of a file with that of a fresh file.
-func withBlock(name, old, fresh string) (string, error) {
-	if old == "" {
-		return fresh, nil
-	}
-	before, rest, begins := strings.Cut(old, agentsBegin)
-	_, after, ends := strings.Cut(rest, agentsEnd)
-	if !begins || !ends {
-		return "", fmt.Errorf("%s has no place for the rules: add the lines %s and %s", name, agentsBegin, agentsEnd)
+func withBlock(name string, old []byte, fresh string) ([]byte, error) {
+	if len(old) == 0 {
+		return []byte(fresh), nil
 	}
 	_, text, _ := strings.Cut(fresh, agentsBegin)
 	text, _, _ = strings.Cut(text, agentsEnd)
-	if strings.HasPrefix(rest, "\r\n") {
-		text = strings.ReplaceAll(text, "\n", "\r\n")
+	d := parse.Bytes(name, old)
+	for _, block := range d.Generated {
+		if block.Name == "agents" {
+			content, _ := diag.Apply(d.File, []diag.Edit{{File: d.File, Span: block.Span, Text: text}})
+			return content, nil
+		}
 	}
-	return before + agentsBegin + text + agentsEnd + after, nil
+	for _, p := range d.Problems {
+		if p.Rule == "generated/markers" || strings.HasPrefix(p.Rule, "source/") {
+			return nil, fmt.Errorf("nothing was written: %s:%d: %s; %s", name, p.File.Line(p.Span.Start), p.Message, p.Hint)
+		}
+	}
+	return nil, fmt.Errorf("%s has no place for the rules: add the lines %s and %s", name, agentsBegin, agentsEnd)
 }
