@@ -146,17 +146,20 @@ func (a *app) agentFiles(o *opened, here *os.Root) ([]rewrite, error) {
 	add("AGENTS.md", "AGENTS.md", data{Command: command})
 	add(".claude/skills/atelier-review/SKILL.md", "SKILL.md", data{Command: command})
 	patterns, _ := review.Patterns(o.corpus, review.Items(o.corpus))
+	// A pattern that applies to any source file says nothing about a kind of file.
+	patterns = slices.DeleteFunc(patterns, func(p *review.Pattern) bool { return review.BreachedBy([]*review.Pattern{p}, []string{"a.c"}) != nil })
 	for _, tool := range agentTools {
 		if _, err := here.Stat(tool.folder); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		for _, rule := range agentRules {
 			principles := review.BreachedBy(patterns, rule.examples)
-			if len(principles) == 0 {
-				continue
+			name := fmt.Sprintf(tool.file, rule.name)
+			if _, err := here.Stat(name); err != nil && len(principles) == 0 {
+				continue // an existing file is emptied instead, because it may contain a person's text
 			}
 			header := fmt.Sprintf(tool.header, strings.Join(rule.globs, tool.join))
-			add(fmt.Sprintf(tool.file, rule.name), "rules.md", data{command, header, rule.files, principleLines(principles)})
+			add(name, "rules.md", data{command, header, rule.files, principleLines(principles)})
 		}
 	}
 	return out, nil

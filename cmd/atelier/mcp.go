@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
@@ -46,11 +47,11 @@ read-only tools, which are limited to the corpus:
 // The arguments of the tools.
 type (
 	changeArguments struct {
-		Diff  string   `json:"diff,omitempty" jsonschema:"the output of git diff"`
+		Diff  string   `json:"diff,omitempty" jsonschema:"the output of git diff, after git add -N for new files"`
 		Paths []string `json:"paths,omitempty" jsonschema:"changed files, if there is no diff yet"`
 	}
 	explainArguments struct {
-		Name string `json:"name" jsonschema:"an id or a principle, such as api/P4/offset-paging or api P4"`
+		Name string `json:"name" jsonschema:"an id, a principle, a domain, or a word, such as api/P4/offset-paging, api P4, api, or retry"`
 	}
 	checkArguments struct {
 		Paths []string `json:"paths,omitempty" jsonschema:"documents or folders of the corpus; all if empty"`
@@ -66,16 +67,18 @@ func (a *app) mcpServer() *mcp.Server {
 			if in.Diff == "" {
 				return a.principlesFor(ctx, in.Paths)
 			}
-			return a.answer(ctx, in.Diff, "review", "export", "--diff", "-")
+			text, err := a.answer(ctx, in.Diff, "review", "export", "--diff", "-")
+			return text + "\nPatterns miss most breaches. Also call explain with a word for what the change does, such as retry.\n", err
 		})
-	addTool(server, "explain", "Explains a rule by its id: what it says, why, and what breaches it.",
+	addTool(server, "explain", "Explains a rule by its id: what it says, why, and what breaches it. For a word, lists the rules about it.",
 		func(ctx context.Context, in explainArguments) (string, error) {
 			text, err := a.answer(ctx, "", "explain", "--", in.Name)
-			return firstLines(text, mostExplained), err
+			return firstParts(placeLine.ReplaceAllString(text, ""), mostExplained), err
 		})
 	addTool(server, "check", "Finds mistakes in the documents of the rules themselves, such as broken links.",
 		func(ctx context.Context, in checkArguments) (string, error) {
-			return a.answer(ctx, "", append([]string{"check", "--format", "concise", "--"}, in.Paths...)...)
+			text, err := a.answer(ctx, "", append([]string{"check", "--format", "concise", "--"}, in.Paths...)...)
+			return firstParts(text, mostChecked), err
 		})
 	return server
 }
@@ -111,12 +114,14 @@ func addTool[In any](server *mcp.Server, name, description string, answer func(c
 	})
 }
 
-// The longest answers, in lines. An explanation begins with what a rule says and why; the
-// places that name the rule follow.
+// The longest answers, in bytes.
 const (
-	mostLines     = 100
-	mostExplained = 24
+	mostChecked   = 8000
+	mostExplained = 3000
 )
+
+// placeLine matches the place above an entry of an explanation, which an agent doesn't need.
+var placeLine = regexp.MustCompile(`(?m)^  \S+:\d+\n    `)
 
 // answer runs a command on a corpus, and returns what it prints.
 func (a *app) answer(ctx context.Context, input string, args ...string) (string, error) {
@@ -128,14 +133,17 @@ func (a *app) answer(ctx context.Context, input string, args ...string) (string,
 	if code == exitFailure {
 		return "", errors.New(strings.TrimSpace(stderr.String()))
 	}
-	return firstLines(stdout.String()+stderr.String(), mostLines), nil
+	return stdout.String() + stderr.String(), nil
 }
 
-// firstLines cuts a text after some lines, and says so.
-func firstLines(text string, most int) string {
-	lines := strings.SplitAfter(text, "\n")
-	if more := len(lines) - most; more > 0 {
-		lines = append(lines[:most], fmt.Sprintf("and %d more lines\n", more))
+// firstParts cuts a text at the last blank line that fits, or else after a line, and says so.
+func firstParts(text string, most int) string {
+	if len(text) <= most {
+		return text
 	}
-	return strings.Join(lines, "")
+	end := strings.LastIndex(text[:most], "\n\n") + 1
+	if end < most/10 {
+		end = strings.LastIndex(text[:most], "\n") + 1
+	}
+	return fmt.Sprintf("%s\nThe atelier command prints %d more lines.\n", text[:end], strings.Count(text[end:], "\n"))
 }

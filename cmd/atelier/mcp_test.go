@@ -12,6 +12,12 @@ import (
 	"atelier/internal/corpustest"
 )
 
+func TestFirstParts(t *testing.T) {
+	if got := firstParts("Title\n\nList\n  one\n  two\n", 20); got != "Title\n\nThe atelier command prints 4 more lines.\n" {
+		t.Errorf("got %q", got)
+	}
+}
+
 // TestMCP uses the server as a coding agent does: as a process, with the client of the SDK.
 func TestMCP(t *testing.T) {
 	root := t.TempDir()
@@ -55,6 +61,9 @@ func TestMCP(t *testing.T) {
 		{"principles_for", map[string]any{"diff": "hello"}, "isn't a diff", true},
 		{"principles_for", map[string]any{"paths": []string{"src/a.ts"}}, "- api P1: Calls End", false},
 		{"explain", map[string]any{"name": "api/P1/call-without-limit"}, "api P1 — Calls End", false},
+		{"explain", map[string]any{"name": "api/P1/call-without-limit"}, "api/P1/call-without-limit — Call without a limit", false},
+		{"explain", map[string]any{"name": "LIMIT"}, "api P1: Calls End\nReview items (1 of 1)\n  api/P1/call-without-limit", false},
+		{"explain", map[string]any{"name": "imit"}, "nothing is named", true},
 		{"explain", map[string]any{"name": "--help"}, "nothing is named", true},
 		{"check", map[string]any{"paths": []string{"domains/api"}}, "link/dangling", false},
 		{"check", map[string]any{"paths": []string{"/etc"}}, "atelier: ", true},

@@ -2,14 +2,15 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"atelier/internal/check/rules"
 	"atelier/internal/explain"
+	"atelier/internal/review"
 	"atelier/internal/source"
 )
 
@@ -79,7 +80,8 @@ func newExplain(a *app) *cobra.Command {
 For a name from your corpus, prints its definition, what it is based on, what
 violates it, and where it is used. The name can be a principle (messaging P4), a
 core principle (C3), an id (D-062), an anti-pattern, a domain, or the path of a
-document. For the id of a review item, prints its principle.`,
+document. For the id of a review item, prints the item and its principle. For
+any other word, lists the principles and review items about it.`,
 		Example: `  atelier explain link/dangling
   atelier explain messaging P4
   atelier explain D-062
@@ -94,9 +96,6 @@ document. For the id of a review item, prints its principle.`,
 		},
 	}
 }
-
-// itemID matches the id of a review item, such as messaging/P4/dual-write.
-var itemID = regexp.MustCompile(`^(.+/P\d+)/[^/]+$`)
 
 // explain looks a name up among the rules, which need no corpus, and then in the
 // corpus.
@@ -113,8 +112,17 @@ func (a *app) explain(ctx context.Context, name string) (string, error) {
 		return "", explain.NoRule(all, name, err)
 	}
 	defer o.close()
-	if item := itemID.FindStringSubmatch(name); item != nil {
-		name = item[1]
+	items := review.Items(o.corpus)
+	for _, item := range items {
+		if item.ID == name {
+			return item.Explain(), nil
+		}
 	}
-	return explain.Name(o.corpus, all, name)
+	text, err := explain.Name(o.corpus, all, name)
+	if errors.Is(err, explain.ErrUnknown) {
+		if list := review.About(o.corpus, items, name); list != "" {
+			return list, nil
+		}
+	}
+	return text, err
 }

@@ -3,6 +3,7 @@
 package explain
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -84,11 +85,14 @@ func NoRule(rules []*check.Rule, name string, why error) error {
 	return fmt.Errorf("no rule is named %q, and there is no corpus to look it up in: %w", name, why)
 }
 
+// ErrUnknown is the start of the error for a name that has no definition.
+var ErrUnknown = errors.New("nothing is named")
+
 func unknown(name string, known []string) error {
 	if near := nearest(name, known); near != "" {
-		return fmt.Errorf("nothing is named %q%s", name, near)
+		return fmt.Errorf("%w %q%s", ErrUnknown, name, near)
 	}
-	return fmt.Errorf("nothing is named %q; try a rule (link/dangling), a principle (messaging P4), a core principle (C3), an id (D-062), an anti-pattern, a domain, or a document's path", name)
+	return fmt.Errorf("%w %q; try a rule (link/dangling), a principle (messaging P4), a core principle (C3), an id (D-062), an anti-pattern, a domain, or a document's path", ErrUnknown, name)
 }
 
 // nearest suggests the closest known name. A very short name is close to too many names.

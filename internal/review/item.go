@@ -171,11 +171,12 @@ func (i *Item) fromRegister(path string) bool {
 	return !slices.ContainsFunc(i.Domain.Documents, func(d *corpus.Document) bool { return d.Path == path })
 }
 
-func unique(principles []*corpus.Principle) []*corpus.Principle {
-	var out []*corpus.Principle
-	for _, p := range principles {
-		if !slices.Contains(out, p) {
-			out = append(out, p)
+func unique[T comparable](list []T) []T {
+	var out []T
+	seen := map[T]bool{}
+	for _, element := range list {
+		if !seen[element] {
+			out, seen[element] = append(out, element), true
 		}
 	}
 	return out
