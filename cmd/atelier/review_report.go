@@ -118,6 +118,7 @@ func (a *answer) finding(item *review.Item, blank *source.File) (*diag.Diagnosti
 		return nil, nil
 	}
 	path, number, _ := strings.Cut(a.Place, ":")
+	number, _, _ = strings.Cut(number, "-") // a range is reported at its first line
 	line, err := strconv.Atoi(number)
 	if err != nil || line < 1 || line > lastLine || !filepath.IsLocal(path) {
 		return nil, fmt.Errorf("the place must be a path and a line, such as src/order.ts:12, not %q", a.Place)
