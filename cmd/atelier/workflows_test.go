@@ -77,7 +77,7 @@ func TestHostileComment(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, script, _ := strings.Cut(string(text), "script: |\n")
-	evil := "@team #12 [a](https://evil.example) <img src=x> `` www.evil.example wwwww.w.evil.example\n# x"
+	evil := "verify=False GH-1 \u202e @team #12 [a](https://evil.example) <img src=x> `` www.evil.example wwwww.w.evil.example\n# x"
 	items, err := json.Marshal(map[string]any{"items": []any{map[string]any{
 		"id": evil, "violation": evil, "evidence": map[string]any{"path": evil, "line": evil, "text": evil, "look": evil, "breach": evil, "fine": evil},
 	}}})
@@ -113,9 +113,12 @@ const github = {
 	if number != "2" {
 		t.Errorf("the comment is for pull request %q", number)
 	}
+	if !strings.Contains(body, "- [ ] `verify=False GH-1 @team") {
+		t.Errorf("the comment changes the text of the rule, or keeps a control character:\n%s", body)
+	}
 	outside := regexp.MustCompile("`[^`\n]*`").ReplaceAllString(body, "")
 	outside = strings.Replace(outside, "<!-- atelier review -->\n### Rules", "", 1)
-	if found := regexp.MustCompile("[@#<>`]|\\]\\(|://|www|^# ").FindString(outside); found != "" {
+	if found := regexp.MustCompile("[@#<>`]|\\]\\(|://|www|GH-|\\*|^# ").FindString(outside); found != "" {
 		t.Errorf("the comment contains %q outside of code:\n%s", found, body)
 	}
 }

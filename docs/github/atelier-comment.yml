@@ -34,14 +34,14 @@ jobs:
             const saved = fs.lstatSync('items/items.json')
             if (!pull || !saved.isFile() || saved.size > 1000000) return
 
-            // Text without links, mentions, and HTML, and code that can't leave its backticks.
-            const text = (s) => String(s).replace(/www\./gi, ' ').replace(/[^\w .,;:'"()%+-]/g, ' ').slice(0, 300)
-            const code = (s) => '`' + (String(s).replace(/[`\s]+/g, ' ').trim().slice(0, 150) || ' ') + '`'
+            // All saved text is shown as code, in which GitHub sees no markup, links, or mentions.
+            const code = (s) => '`' + (String(s).replaceAll('`', "'").replace(/[\s\p{C}]+/gu, ' ').trim().slice(0, 300) || ' ') + '`'
             const items = JSON.parse(fs.readFileSync('items/items.json', 'utf8')).items.slice(0, 10).map((i) => [
-              `- [ ] **${text(i.violation)}**`,
+              `- [ ] ${code(i.violation)}`,
               `  - ${code(`${i.evidence.path}:${i.evidence.line}`)}: ${code(i.evidence.text)}`,
-              `  - Look at ${text(i.evidence.look)}.`,
-              `  - Breach: ${text(i.evidence.breach)}. Fine: ${text(i.evidence.fine)}.`,
+              ...(i.evidence.others ? [`  - ${code(i.evidence.places)} places, including ${code(i.evidence.others.join(', '))}`] : []),
+              `  - Look at ${code(i.evidence.look)}.`,
+              `  - Breach: ${code(i.evidence.breach)}. Fine: ${code(i.evidence.fine)}.`,
               `  - ${code(i.id)}`,
             ].join('\n'))
 
@@ -49,7 +49,8 @@ jobs:
             const issue = { ...context.repo, issue_number: pull.number }
             const comments = await github.paginate(github.rest.issues.listComments, issue)
             const old = comments.find((c) => c.user.login === 'github-actions[bot]' && c.body.startsWith(marker))
-            const body = [marker, '### Rules to check in this change', ...items].join('\n')
+            const caution = 'This list is incomplete, and the pull request can change its text. It approves nothing.'
+            const body = [marker, '### Rules to check in this change', caution, ...items].join('\n')
             if (items.length === 0) {
               if (old) await github.rest.issues.deleteComment({ ...context.repo, comment_id: old.id })
             } else if (old) {

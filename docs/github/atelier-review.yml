@@ -6,6 +6,8 @@ name: atelier review
 on: pull_request
 permissions:
   contents: read
+env:
+  PRINCIPLES: principles # the folder of your rules, or . for the top of the repository
 jobs:
   items:
     runs-on: ubuntu-latest
@@ -22,7 +24,7 @@ jobs:
       - run: git clone --quiet --depth 1 https://HOST/OWNER/atelier .atelier && go -C .atelier install ./cmd/atelier
       - run: |
           gh api -H 'Accept: application/vnd.github.diff' "repos/$GITHUB_REPOSITORY/compare/$RANGE" > change.diff
-          atelier review export --diff change.diff --format json > items.json
+          atelier review export -C "$PRINCIPLES" --diff change.diff --format json > items.json
         env:
           GH_TOKEN: ${{ github.token }}
           RANGE: ${{ github.event.pull_request.base.sha }}...${{ github.event.pull_request.head.sha }}
