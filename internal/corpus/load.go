@@ -61,7 +61,7 @@ func (t *tree) file(cfg *config.Config, name string) *source.File {
 func (t *tree) patterns(cfg *config.Config) []*source.File {
 	var out []*source.File
 	for _, name := range slices.Sorted(maps.Keys(t.list(cfg.Patterns()))) {
-		if path.Ext(name) != ".yaml" {
+		if ext := path.Ext(name); ext != ".yaml" && ext != ".yml" {
 			continue
 		}
 		if file := t.file(cfg, path.Join(cfg.Patterns(), name)); file != nil {

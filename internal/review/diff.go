@@ -1,11 +1,12 @@
 package review
 
 import (
-	"bytes"
+	"bufio"
 	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,10 +15,11 @@ import (
 
 // Limits on a diff.
 const (
-	maxDiff      = 4 << 20 // bytes
+	maxInput     = 64 << 20 // bytes
+	maxDiff      = 4 << 20  // bytes, without skipped files
 	maxDiffLines = 100_000
 	maxDiffFiles = 3000
-	longestLine  = 1000 // bytes; longer lines are generated, so they are ignored
+	longestLine  = 1000 // bytes; the rest of a line is ignored
 	longestPath  = 500  // bytes
 )
 
@@ -28,6 +30,8 @@ func tooLarge(problem string, args ...any) error {
 
 // A Diff contains the files of a change that people write and review.
 type Diff struct {
+	// Unread are the files that aren't searched in full because of their content.
+	Unread        []string
 	files         []*changedFile
 	before, after side
 }
@@ -39,7 +43,10 @@ type changedFile struct {
 }
 
 // A hunk is a part of a file, before and after the change.
-type hunk struct{ before, after lineRange }
+type hunk struct {
+	before, after lineRange
+	old, now      string // the text of each side, without its format
+}
 
 // A lineRange is the lines of a side from start up to, but without, end.
 type lineRange struct {
@@ -65,16 +72,11 @@ type line struct {
 
 // ReadDiff reads a unified diff, as git diff prints it.
 func ReadDiff(r io.Reader) (*Diff, error) {
-	text, err := io.ReadAll(io.LimitReader(r, maxDiff+1))
+	text, err := withoutSkipped(r)
 	if err != nil {
-		return nil, fmt.Errorf("cannot read the diff: %w", err)
+		return nil, err
 	}
-	if len(text) > maxDiff || bytes.Count(text, []byte("\n")) > maxDiffLines {
-		return nil, tooLarge("is larger than %d MiB or %d lines", maxDiff>>20, maxDiffLines)
-	}
-	// The parser would decompress binary patches, however large they become.
-	text = bytes.ReplaceAll(text, []byte("\nGIT binary patch\n"), []byte("\nBinary files differ\n"))
-	files, preamble, err := gitdiff.Parse(bytes.NewReader(text))
+	files, preamble, err := gitdiff.Parse(strings.NewReader(text))
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the diff is broken: %s; create it again with git diff", shorten(strings.TrimPrefix(err.Error(), "gitdiff: ")))
@@ -95,20 +97,66 @@ func ReadDiff(r io.Reader) (*Diff, error) {
 	return d, nil
 }
 
+// withoutSkipped reads a diff without the hunks of lock files and other skipped files, so that
+// they don't count toward the limits.
+func withoutSkipped(r io.Reader) (string, error) {
+	var b strings.Builder
+	var lines, files int
+	var skipped, inHunks bool
+	input := &io.LimitedReader{R: r, N: maxInput}
+	scanner := bufio.NewScanner(input)
+	scanner.Buffer(nil, maxDiff)
+	for b.Len() <= maxDiff && lines <= maxDiffLines && scanner.Scan() {
+		text := scanner.Text()
+		switch {
+		case strings.HasPrefix(text, "diff --cc "), strings.HasPrefix(text, "diff --combined "):
+			return "", errors.New("cannot read the combined diff of a merge: use git show --first-parent, or git diff HEAD during a merge")
+		case strings.HasPrefix(text, "diff "):
+			files++
+			skipped, inHunks = files <= maxDiffFiles && newPath(text[strings.LastIndex(text, " b/")+1:]).is(skippedFiles), false
+		case text == "GIT binary patch": // the parser would decompress it, however large it becomes
+			skipped, inHunks = true, true
+		case strings.HasPrefix(text, "@@ "):
+			inHunks = true
+		}
+		if !skipped || !inHunks {
+			b.WriteString(text + "\n")
+			lines++
+		}
+	}
+	if b.Len() > maxDiff || lines > maxDiffLines || input.N == 0 || errors.Is(scanner.Err(), bufio.ErrTooLong) {
+		return "", tooLarge("is larger than %d MiB or %d lines", maxDiff>>20, maxDiffLines)
+	}
+	if err := scanner.Err(); err != nil {
+		return "", fmt.Errorf("cannot read the diff: %w", err)
+	}
+	return b.String(), nil
+}
+
 // add adds a file, unless there is nothing to review in it.
 func (d *Diff) add(f *gitdiff.File) {
-	file := newPath(cmp.Or(f.NewName, f.OldName))
+	file := newPath(printable(cmp.Or(f.NewName, f.OldName)))
 	file.kinds["new"], file.kinds["edited"] = f.IsNew, !f.IsNew
-	if len(f.TextFragments) == 0 || file.is(skippedFiles) || isGenerated(f.TextFragments[0]) {
+	if len(f.TextFragments) == 0 || file.is(skippedFiles) {
 		return
 	}
+	if isGenerated(f) {
+		d.Unread = append(d.Unread, file.path)
+		return
+	}
+	first := len(d.after.lines)
 	for _, fragment := range f.TextFragments {
-		if withoutFormat(fragment, gitdiff.OpAdd) != withoutFormat(fragment, gitdiff.OpDelete) {
+		// In Python, new indentation alone can move a line into a loop.
+		if old, now := sideText(fragment, gitdiff.OpDelete), sideText(fragment, gitdiff.OpAdd); old != now || file.is("python") {
 			file.hunks = append(file.hunks, hunk{
 				d.before.add(fragment, gitdiff.OpDelete, int(fragment.OldPosition), file.is(docFiles)),
 				d.after.add(fragment, gitdiff.OpAdd, int(fragment.NewPosition), file.is(docFiles)),
+				old, now,
 			})
 		}
+	}
+	if slices.ContainsFunc(d.after.lines[first:], func(l line) bool { return l.changed && len(l.text) == longestLine }) {
+		d.Unread = append(d.Unread, file.path)
 	}
 	if len(file.hunks) > 0 {
 		d.files = append(d.files, file)
@@ -117,41 +165,46 @@ func (d *Diff) add(f *gitdiff.File) {
 
 func newPath(path string) *changedFile { return &changedFile{path: path, kinds: map[string]bool{}} }
 
-// isGenerated reports whether a hunk starts with the mark of a generated file.
-func isGenerated(f *gitdiff.TextFragment) bool {
-	for _, l := range f.Lines[:min(len(f.Lines), 10)] {
-		text := strings.ToLower(l.Line)
-		for _, mark := range []string{"do not edit", "@generated", "auto-generated", "autogenerated"} {
-			if isComment(strings.TrimSpace(text)) && strings.Contains(text, mark) {
-				return true
-			}
+var generatedMark = regexp.MustCompile(`(?i)@generated|(auto-?|automatically |code |file is |file was )generated|generated.*do not edit|do not edit.*generated`)
+
+// isGenerated reports whether a comment in the first ten lines marks a file as generated. A mark
+// that the change adds to an existing file doesn't count.
+func isGenerated(f *gitdiff.File) bool {
+	top := f.TextFragments[0]
+	for n, l := range top.Lines {
+		if top.NewPosition <= int64(10-n) && (l.Old() || f.IsNew) && isComment(strings.TrimSpace(l.Line)) && generatedMark.MatchString(l.Line) {
+			return true
 		}
 	}
 	return false
 }
 
-// isComment reports whether a text starts like a comment in most languages.
+// isComment reports whether a line is only a comment in most languages.
 func isComment(text string) bool {
-	return slices.ContainsFunc([]string{"//", "/*", "{/*", "* ", "*/", "<!--", "# ", "-- "}, func(start string) bool { return strings.HasPrefix(text, start) })
+	starts := func(start string) bool { return strings.HasPrefix(text, start) }
+	end := "*/"
+	if starts("<!--") {
+		end = "-->"
+	} else if !slices.ContainsFunc([]string{"/*", "{/*", "* ", "*/"}, starts) {
+		return slices.ContainsFunc([]string{"//", "# ", "-- "}, starts)
+	}
+	_, code, _ := strings.Cut(text, end)
+	return code == "" || code == "}"
 }
 
-// withoutFormat returns one side of a hunk without the characters that formatters change.
-func withoutFormat(f *gitdiff.TextFragment, changed gitdiff.LineOp) string {
+// sideText returns one side of a hunk without its format.
+func sideText(f *gitdiff.TextFragment, changed gitdiff.LineOp) string {
 	var b strings.Builder
 	for _, l := range f.Lines {
-		if l.Op != changed && l.Op != gitdiff.OpContext {
-			continue
-		}
-		for _, c := range []byte(l.Line) {
-			switch c {
-			case ' ', '\t', '\r', '\n', '"', '\'', ',', ';', '(', ')':
-			default:
-				b.WriteByte(c)
-			}
+		if l.Op == changed || l.Op == gitdiff.OpContext {
+			b.WriteString(withoutFormat(l.Line))
 		}
 	}
 	return b.String()
 }
+
+// withoutFormat removes the characters that formatters change.
+var withoutFormat = strings.NewReplacer(" ", "", "\t", "", "\r", "", "\n", "", `"`, "", "'", "", ",", "", ";", "", "(", "", ")", "").Replace
 
 // add adds one side of a hunk. Its first line is the enclosing function that git names in the header.
 func (s *side) add(f *gitdiff.TextFragment, changed gitdiff.LineOp, number int, docs bool) lineRange {
@@ -169,8 +222,8 @@ func (s *side) add(f *gitdiff.TextFragment, changed gitdiff.LineOp, number int, 
 		} else if fenced {
 			indent++ // a code block is inside its opening fence
 		}
-		if code != "" && len(text) <= longestLine {
-			s.lines = append(s.lines, line{text: text, number: number, changed: l.Op == changed, comment: !docs && isComment(code), indent: indent})
+		if code != "" {
+			s.lines = append(s.lines, line{text: text[:min(len(text), longestLine)], number: number, changed: l.Op == changed, comment: !docs && isComment(code), indent: indent})
 		}
 		number++
 	}

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"atelier/internal/corpus"
+	"atelier/internal/source"
 )
 
 // Find returns the items that a diff shows evidence for, the strongest first. A change that
@@ -29,6 +32,9 @@ func (d *Diff) Find(patterns []*Pattern) ([]*Item, error) {
 		}
 		item := *p.item
 		item.Evidence = s.evidence(p, filesFor(p.Files...))
+		if e := item.Evidence; e != nil {
+			e.Text = shorten(s.withoutSecrets(e.Text, patterns))
+		}
 		switch {
 		case errors.Is(s.err, errBudget):
 			return nil, tooLarge("takes too long to search")
@@ -39,7 +45,30 @@ func (d *Diff) Find(patterns []*Pattern) ([]*Item, error) {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *Item) int { return cmp.Compare(b.Evidence.Score, a.Evidence.Score) })
-	return withoutRepeats(out), nil
+	places := map[string][]string{} // an item can have several patterns
+	for _, i := range out {
+		places[i.ID] = append(places[i.ID], i.Evidence.Others...)
+	}
+	out = withoutRepeats(out)
+	for _, i := range out {
+		all := unique(places[i.ID])
+		i.Evidence.Places, i.Evidence.Others = len(all), all[1:min(len(all), 1+mostOthers)]
+	}
+	return out, nil
+}
+
+// mostOthers is the number of places that an item names after the first.
+const mostOthers = 3
+
+// withoutSecrets cuts a line after the first bytes of a secret.
+func (s *search) withoutSecrets(text string, patterns []*Pattern) string {
+	for _, p := range patterns {
+		if p.Secret && s.matchesText(s.expression(p.When), text) {
+			at := s.expression(p.When).compiled.FindStringIndex(text)
+			text = text[:min(at[0]+4, at[1])] + "…"
+		}
+	}
+	return text
 }
 
 // score returns higher for rare patterns and for few places, because something that a change does
@@ -67,33 +96,61 @@ func withoutRepeats(items []*Item) []*Item {
 	})
 }
 
-// evidence returns the first new place that a pattern finds. It returns nil if the change
-// removes as many places as it adds, because then the code has only moved or has new names.
+// evidence returns the first new place that a pattern finds, with all of them in Others, or nil.
 func (s *search) evidence(p *Pattern, files []*changedFile) *Evidence {
 	now := s.places(p, files, p.Removed)
 	if len(now) == 0 {
 		return nil
 	}
 	old := s.places(p, files, !p.Removed)
-	added := len(now) - len(old)
-	known := map[string]int{}
-	for _, e := range old {
-		known[e.Text]++
+	if (p.Added || p.Removed) && len(now)-len(old) < max(1, p.Least) {
+		return nil // the code is only rewritten
+	}
+	now, old = unpaired(now, old, withoutFormat)
+	if !p.Renewed {
+		now, old = unpaired(now, old, withoutNames)
 	}
 	now = slices.DeleteFunc(now, func(e *Evidence) bool {
-		known[e.Text]--
-		return known[e.Text] >= 0
+		wrapped := !p.Renewed && len(old) > 0 && s.spend(len(e.otherSide)) && strings.Contains(e.otherSide, withoutFormat(e.Text))
+		if wrapped {
+			old = old[1:]
+		}
+		return wrapped
 	})
-	if p.Renewed {
-		added = len(now)
-	}
-	if added < max(1, p.Least) {
+	if len(now) < max(1, p.Least) {
 		return nil
 	}
 	e := now[0]
-	e.Text, e.Places, e.Score = shorten(e.Text), added, p.score(added)
+	e.Score, e.Others = p.score(len(now)), source.Map(now, (*Evidence).place)
 	e.Look, e.Breach, e.Fine, e.Same = p.Look, p.Breach, p.Fine, p.Same
 	return e
+}
+
+// unpaired removes each pair of a new and an old place whose texts have the same key.
+func unpaired(now, old []*Evidence, key func(string) string) (_, _ []*Evidence) {
+	if len(now) == 0 || len(old) == 0 {
+		return now, old
+	}
+	left := map[string]int{}
+	for _, e := range old {
+		left[key(e.Text)]++
+	}
+	take := func(e *Evidence) bool {
+		k := key(e.Text)
+		left[k]--
+		return left[k] >= 0
+	}
+	now = slices.DeleteFunc(now, take)
+	return now, source.Filter(old, take)
+}
+
+// nameOrString matches a message, another string, or a name with its qualifiers. Messages count
+// as names, because they often change with them.
+var nameOrString = regexp.MustCompile(`"[A-Z][a-z]+ [^"]*"|("[^"]*"|'[^']*')|[A-Za-z_]\w*(?:(?:\.|::)\w+)*`)
+
+// withoutNames returns what stays of a line if it is formatted and gets other names.
+func withoutNames(text string) string {
+	return withoutFormat(nameOrString.ReplaceAllString(text, "_$1"))
 }
 
 // places returns the added or the removed lines that a pattern finds.
@@ -101,21 +158,37 @@ func (s *search) places(p *Pattern, files []*changedFile, removed bool) []*Evide
 	var out []*Evidence
 	for _, f := range files {
 		for _, h := range f.hunks {
-			lines := h.after
+			if h.old == h.now && p.Inside == "" && p.Outside == "" {
+				continue
+			}
+			lines, other := h.after, h.old
 			if removed {
-				lines = h.before
+				lines, other = h.before, h.now
 			}
 			for _, l := range s.find(p, lines) {
-				out = append(out, &Evidence{Path: f.path, Line: l.number, Text: strings.TrimSpace(l.text)})
+				out = append(out, &Evidence{Path: f.path, Line: l.number, Text: strings.TrimSpace(l.text), otherSide: other})
 			}
 		}
 	}
 	return out
 }
 
+// printable replaces the characters of a diff that could end a line of output or disguise it.
+func printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsSpace(r) {
+			return ' '
+		} else if source.Harmful(r) {
+			return unicode.ReplacementChar
+		}
+		return r
+	}, text)
+}
+
 // shorten cuts a line of code so that it fits into a comment.
 func shorten(text string) string {
 	const most = 120
+	text = printable(text)
 	if runes := []rune(text); len(runes) > most {
 		return string(runes[:most]) + "…"
 	}

@@ -16,6 +16,8 @@ type Evidence struct {
 	Line   int    `json:"line"`
 	Text   string `json:"text"`
 	Places int    `json:"places"`
+	// Others are the next few places, as path:line.
+	Others []string `json:"others,omitempty"`
 	// Look says where to look outside the diff, and Breach and Fine describe the two outcomes.
 	Look   string `json:"look"`
 	Breach string `json:"breach"`
@@ -24,6 +26,24 @@ type Evidence struct {
 	Same []string `json:"same,omitempty"`
 	// Score is the weight of the evidence: items with more come first.
 	Score float64 `json:"score"`
+
+	otherSide string // of the hunk, without its format
+}
+
+func (e *Evidence) place() string { return fmt.Sprintf("%s:%d", e.Path, e.Line) }
+
+// otherPlaces lists the places after the first, in Markdown.
+func (e *Evidence) otherPlaces() string {
+	list := source.Map(e.Others, func(place string) string {
+		if colon := strings.LastIndex(place, ":"); place[:colon] == e.Path {
+			return "line " + place[colon+1:]
+		}
+		return codeSpan(place)
+	})
+	if more := e.Places - 1 - len(list); more > 0 {
+		list = append(list, fmt.Sprintf("and %d more", more))
+	}
+	return strings.Join(list, ", ")
 }
 
 // changeList writes the items for a change, with their evidence and advice.
@@ -31,7 +51,10 @@ func (l *List) changeList(b *strings.Builder, m markup) {
 	for _, i := range l.Items {
 		e := i.Evidence
 		fmt.Fprintf(b, "%s**%s**\n", task, m.text(i.Text))
-		fmt.Fprintf(b, "  - %s: %s\n", codeSpan(fmt.Sprintf("%s:%d", e.Path, e.Line)), codeSpan(e.Text))
+		fmt.Fprintf(b, "  - %s: %s\n", codeSpan(e.place()), codeSpan(e.Text))
+		if e.Places > 1 {
+			fmt.Fprintf(b, "  - Also at %s\n", e.otherPlaces())
+		}
 		fmt.Fprintf(b, "  - Look at %s.\n", m.text(e.Look))
 		fmt.Fprintf(b, "  - Breach: %s. Fine: %s.\n", m.text(e.Breach), m.text(e.Fine))
 		for _, p := range i.Principles[:min(1, len(i.Principles))] {

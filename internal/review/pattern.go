@@ -32,7 +32,9 @@ type Pattern struct {
 	Times    int  // lines that Contains must match
 	Least    int  // places that a change must have
 	Comments bool // When also matches comments
-	Renewed  bool // a changed line counts even if the pattern also finds its old version
+	Renewed  bool // a changed line counts even if only names in it changed
+	Secret   bool // When matches a secret, which no output repeats
+	Added    bool // the pattern is about adding something, so a rewritten line doesn't count
 	Removed  bool // the pattern is about removed lines
 	Common   bool // many changes match, so the item comes last
 
@@ -157,6 +159,7 @@ func readSet(file *source.File) *patternSet {
 		for i := range patterns {
 			p, first := &patterns[i], patterns[0]
 			p.Look, p.Breach, p.Fine = cmp.Or(p.Look, first.Look), cmp.Or(p.Breach, first.Breach), cmp.Or(p.Fine, first.Fine)
+			p.Added = p.Added || first.Added
 			if p.Same == nil {
 				p.Same = first.Same
 			}

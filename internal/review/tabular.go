@@ -99,7 +99,7 @@ func (l *List) csv(w io.Writer) error {
 	out.UseCRLF = true // RFC 4180
 	rows := [][]string{{"id", "kind", "domain", "document", "principles", "secondary", "question", "text", "anti-pattern", "sources", "remark"}}
 	if l.ForChange {
-		rows[0] = append(rows[0], "place", "line", "look", "breach", "fine", "score")
+		rows[0] = append(rows[0], "place", "line", "look", "breach", "fine", "score", "places")
 	}
 	for _, i := range l.Items {
 		row := []string{
@@ -107,7 +107,7 @@ func (l *List) csv(w io.Writer) error {
 			i.Question(), i.Text, i.AntiPattern, strings.Join(places(i), " "), i.Remark,
 		}
 		if e := i.Evidence; e != nil {
-			row = append(row, fmt.Sprintf("%s:%d", e.Path, e.Line), e.Text, e.Look, e.Breach, e.Fine, fmt.Sprintf("%.2f", e.Score))
+			row = append(row, e.place(), e.Text, e.Look, e.Breach, e.Fine, fmt.Sprintf("%.2f", e.Score), fmt.Sprint(e.Places))
 		}
 		rows = append(rows, row)
 	}

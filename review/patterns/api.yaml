@@ -1,5 +1,6 @@
 api/P1/response-member-contract-does-not-list:
   - files: 'code **/{api,client,clients,dto,dtos,schemas,serializers,responses,controllers,routes}/**'
+    added: true
     without: docs
     when: '^\s+\w+\s+.*`json:"\w+|^\s+\w+ = serializers\.\w+\(|^\s+@JsonProperty\('
     common: true

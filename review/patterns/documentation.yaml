@@ -1,5 +1,6 @@
 documentation/P2/behaviour-changed-in-one-pull-request:
   - files: code !interface !python !ruby
+    added: true
     without: docs
     when: '(\b(app|r|mux|e|g|api|bp|group|fastify|server)|[rR]outer)\.(?i:get|post|put|patch|delete|handle|handlefunc|route)\([''"`]([A-Z]+ )?[/"]|^\s*(@|\[Http)(Get|Post|Put|Patch|Delete)(Mapping)?\b|^\s*@(GET|POST|PUT|DELETE)$|^\s*\.routes?\(|Route::(get|post|put|delete)\(|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b|^\s*path\("|^\s*(get|post|put|patch|delete) [:"'']'
     common: true
@@ -38,6 +39,7 @@ documentation/P3/command-in-guide-pasted-from-terminal:
 
 documentation/P4/reference-written-by-hand-beside-schema:
   files: docs
+  added: true
   with: code
   when: '^\| *`[\w.-]+` *\|.*\|.*\|'
   common: true

@@ -1,5 +1,6 @@
 observability/P1/metric-added-for-later:
   files: code
+  added: true
   when: '(NewCounter(Vec)?\(|NewGauge(Vec)?\(|\b(Counter|Gauge)\([''"]|new (client\.)?(Counter|Gauge)\(|register_(int_)?(counter|gauge))'
   common: true
   match: 'c := prometheus.NewCounter(opts)'

@@ -49,6 +49,7 @@ security/P6/api-key-in-repository-image-layer:
   files: '**'
   when: 'AKIA[0-9A-Z]{16}|-----BEGIN (RSA |EC |OPENSSH )?PRIVATE KEY|ghp_[A-Za-z0-9]{36}|sk_live_\w+|xox[bp]-\d'
   except: '(?i)example'
+  secret: true
   match: 'key = "AKIAABCDEFGHIJKLMNOP"'
   look: whether the key works
   breach: everybody with a copy of the repository can use it
@@ -116,6 +117,7 @@ security/P4/price-discount-or-role-taken:
 
 security/P5/handler-registered-outside-guarded-router:
   - files: code
+    added: true
     when: '(\b(app|r|mux|e|g|api|bp|group|fastify|server)|[rR]outer)\.(?i:get|post|put|patch|delete|handle|handlefunc|route)\([''"`]([A-Z]+ )?[/"]|^\s*(@|\[Http)(Get|Post|Put|Patch|Delete)(Mapping)?\b|^\s*@(GET|POST|PUT|DELETE)$|^\s*\.routes?\(|Route::(get|post|put|delete)\(|^export (async function|const) (GET|POST|PUT|PATCH|DELETE)\b|^\s*path\("|^\s*(get|post|put|patch|delete) [:"'']'
     match: router.post("/orders", create)
     look: the middleware that runs before this handler

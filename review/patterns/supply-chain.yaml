@@ -18,6 +18,7 @@ supply-chain/P1/install-script-of-tool-piped:
 
 supply-chain/P2/dependency-added-in-commit-first-uses:
   - files: '**/package.json'
+    added: true
     when: '^\s*"(@?[\w./-]+)": "[\^~]?\d'
     except: '"(version|node|npm|pnpm|yarn)"'
     match: '"left-pad": "^1.3.0",'
