@@ -62,7 +62,7 @@ api/P3/error-whose-only-machine-readable-part:
 api/P4/list-operation-without-maximum-page-size:
   - files: code
     when: '(?i)\b(query|args|params|GET|searchParams|QueryParam|FormValue)[.\[(].{0,12}\b(limit|per_?page|page_?size)\b|\b(limit|page_?size|per_?page): (z\.(coerce\.)?number\(\)|int = )'
-    unless: '(?i)\.max\(|max_?(limit|page|per)|Math\.min|\bmin\(|clamp|le='
+    unless: '(?i)\.max\(|max_?(limit|page|per)|Math\.min|\bmin\(|clamp|\ble='
     match: 'const limit = Number(req.query.limit)'
     look: the largest value that the server accepts
     breach: one request can ask for everything
@@ -72,7 +72,7 @@ api/P4/list-operation-without-maximum-page-size:
     match: 'n := queryInt(r, "limit")'
   - files: 'code **/{api,routes,routers,controllers,handlers,trpc}/**'
     when: '\.findMany\(|\.findAll\(|\.objects\.all\(\)|\)\.all\(\)$'
-    except: '(?i)take|limit|\bin:'
+    except: '(?i)\btake|limit|\bin:'
     unless: '(?i)pagina|limit'
     match: 'return prisma.order.findMany({ where })'
 
@@ -147,7 +147,7 @@ api/P8/429-without-retry-after-or-limit-appears:
   - files: 'code **/{api,server,controllers,handlers,routes}/**'
     without: docs
     when: '^\s*(pub |export )?(const )?(MAX_|max[A-Z])\w*(: \w+)? = \d'
-    except: '(?i)retr|attempt|concurr|age\b|depth'
+    except: '(?i)retr(y|ie[sd])|attempt|concurr|age\b|depth'
     match: 'const MAX_TAGS = 50'
     look: the documentation for callers
     breach: callers learn about the limit only when they exceed it

@@ -58,7 +58,7 @@ concurrency/P9/unbounded-spawn:
   - files: code
     when: '^\s*go \w|tokio::spawn\(|create_task\(|\.Go\(func'
     inside: '^\s*(async )?(for|foreach) .*( in | of | range | : | as )|\.(each\w*|find_each|map) (do|\{) ?\||\.forEach\(|\.map\(async'
-    unless: '(?i)sem|limit|workers'
+    unless: '(?i)sem\b|semaphore|limit|workers'
     match: "for _, u := range urls {\n  go load(u)"
     look: how long the list can become
     breach: a long list starts thousands of tasks at once
@@ -72,7 +72,7 @@ concurrency/P2/polling-flag-in-loop-instead:
   files: code
   when: '\b([sS]leep|delay)\(|=> setTimeout\('
   inside: '^\s*while\b|^\s*(for|loop) \{'
-  unless: '(?i)retr|backoff|attempt'
+  unless: '(?i)retr(y|ie[sd])|backoff|attempt'
   match: "while not done:\n    time.sleep(1)"
   look: who changes the condition
   breach: it could wake up this loop, and it never does

@@ -76,9 +76,10 @@ data/P8/retention-of-two-years-in-policy:
 
 data/P9/query-merged-on-plan-was-taken:
   files: code !migration
-  when: '(?i)\b(left join|inner join|group by|order by|not exists \()|\.(joins|left_joins|inner_join|left_join|annotate|group_by|order_by)\('
+  when: '(?i)\b(left join|inner join|group by|order by|not exists \()|\.(joins|left_joins|inner_join|left_join|annotate|group_by)\('
   common: true
   match: 'SELECT a FROM t LEFT JOIN u ON u.id = t.u ORDER BY a'
+  not: 'notes.order_by("-time").first()'
   look: the plan of the query with as many rows as in production
   breach: nobody has seen it
   fine: a test or a copy of production shows it

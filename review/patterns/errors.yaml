@@ -1,5 +1,5 @@
 errors/P1/swallowed-exception:
-  - files: code
+  - files: [code, tests javascript]
     when: &handler '\bcatch\b.*\{$|^\s*except\b.*:|^\s*rescue\b|Err\(\w+\) =.*\{$'
     then: '\A((\S*(?i:log|console|print)\S*[( ].*|(\w+::)?(error|warn|debug)!.*)\n([^}].*,\n)*(\}?\);?\n)?)*(continue;?\n)?(\}|end\n|pass\n)'
     match:
@@ -206,8 +206,9 @@ errors/P7/limit-on-attempts-with-no-limit:
 errors/P7/growing-pause-without-random-part:
   files: code
   when: '(?i)2 ?\*\* ?\w*(attempt|retry|retries|tries)|Math\.pow\(2, ?\w*(attempt|retry)|\b(backoff|retry_?delay)\w* ?\*= ?2|1 ?<< ?\w*(attempt|retry)|\b(backoff|retryDelay) = \w+ \* 2'
-  unless: '(?i)jitter|random|rand'
-  match: 'await sleep(1000 * 2 ** attempt)'
+  unless: '(?i)jitter|random|(\b|_|fast)rand'
+  match: ['await sleep(1000 * 2 ** attempt)', 'wait(brand, 2 ** attempt)']
+  not: 'sleep(rand() * 2 ** attempt)'
   look: how many callers share the dependency
   breach: all of them return at the same moment
   fine: a random part spreads them

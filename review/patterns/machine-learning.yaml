@@ -19,7 +19,7 @@ machine-learning/P3/random-split:
 machine-learning/P5/accuracy-only:
   files: python
   when: 'accuracy_score\('
-  unless: '(?i)recall|precision|f1|auc'
+  unless: '(?i)recall|precision|(\b|_)(f1|auc)(\b|_)'
   match: 'a = accuracy_score(y, p)'
   look: the share of the most frequent class
   breach: a model that always answers with this class looks good
@@ -28,7 +28,7 @@ machine-learning/P5/accuracy-only:
 machine-learning/P3/scaler-encoder-or-column-selection-fitted:
   files: python
   when: '\.fit_transform\('
-  unless: '(?i)pipeline|train'
+  unless: '(?i)pipeline|(\b|_)train'
   match: 'x = scaler.fit_transform(x)'
   look: the rows that the call sees
   breach: the test rows are among them

@@ -77,7 +77,7 @@ performance/P2/unmeasured-optimisation:
 performance/P6/cache-stampede:
   files: code
   when: '(?i)\b\w*cache\w*\.(get|fetch|read|get_or_set)\(|redis\w*\.get\(|caches_(page|action)|\b(expire|write|prefill|warm)_?(page|cache)'
-  unless: '(?i)lock|singleflight|race_condition|stale'
+  unless: '(?i)(^|[^bc])lock|singleflight|race_condition|stale'
   match: ['const v = await redis.get(key)', Rails.cache.fetch("k") do]
   look: what happens when a popular entry expires
   breach: all callers compute it at the same time

@@ -166,7 +166,7 @@ python/P2/patchstart-with-no-registered-stop:
 python/P3/mock-without-spec-for-interface:
   files: tests python
   when: '\b(Magic|Async)?Mock\((\)|return_value|side_effect)|\bMagicMock\(\w+='
-  except: spec
+  except: '\b(auto)?spec'
   match: 'repo = MagicMock()'
   not: 'repo = Mock(spec=Repository)'
   look: the class that the mock stands for

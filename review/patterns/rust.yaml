@@ -32,15 +32,15 @@ rust/P3/unwrap-at-boundary:
   - files: rust code
     when: '^\s*\.(unwrap\(\)|expect\()'
     near: 'fs::|File::|\.await$|from_str|\.parse'
-    unless: 'assert|test|Regex'
+    unless: 'assert|(\b|_)test|Regex'
     match: "let text = fs::read(path)\n  .unwrap();"
 
 rust/P3/let-before-call-returns-result:
   files: code rust
-  when: '^\s*let _ = \w[^;]*(\(|\.await;)|^\s*[^=]*\)\.ok\(\);'
+  when: '^\s*let _ = \w[^;]*(\(|\.await;)|^\s*[^=]*(\)|\.await)\.ok\(\);'
   except: 'writeln?!|\.send\(|try_init'
   outside: *rusttest
-  match: 'let _ = save(msg);'
+  match: ['let _ = save(msg);', 'save(msg).await.ok();']
   look: the type that the call returns
   breach: a failure disappears without a trace
   fine: a comment says why a failure doesn't matter
@@ -82,16 +82,6 @@ rust/P6/unsafe-block-with-no-safety-comment:
   look: the conditions in the documentation of each call in the block
   breach: nobody wrote down why they hold
   fine: a SAFETY comment says why
-
-rust/P3/public-error-enum-without-non_exhaustive:
-  files: rust code
-  when: '^\s+[A-Z]\w*'
-  inside: '^pub enum \w*Error\b'
-  unless: non_exhaustive
-  match: "pub enum ApiError {\n    NotFound,\n"
-  look: the crates that match on the enum
-  breach: a new variant breaks them
-  fine: the crate isn't published, or the enum is marked as non-exhaustive
 
 rust/P3/cause-printed-by-display-and-returned:
   files: rust code
