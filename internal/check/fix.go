@@ -20,8 +20,6 @@ type Fixed struct {
 	// Files are the new contents by path, of the files that changed, and Before
 	// what these files contained when they were read.
 	Files, Before map[string][]byte
-	// Edits is the number of edits made.
-	Edits int
 	// Corpus and Outcome are those of the tree after the fixes.
 	Corpus  *corpus.Corpus
 	Outcome Outcome
@@ -32,11 +30,10 @@ type Fixed struct {
 // alone.
 func Fix(ctx context.Context, fsys fs.FS, cfg *config.Config, all []*Rule, o Options, wanted func(*corpus.Corpus, Outcome) func(i int) bool) (*Fixed, error) {
 	f := &Fixed{Files: map[string][]byte{}, Before: map[string][]byte{}}
-	tree := &overlay{FS: fsys, files: f.Files}
-	var loader corpus.Loader
+	loader := corpus.Loader{Edited: f.Files}
 	for round := 0; ; round++ {
 		var err error
-		if f.Corpus, err = loader.Load(ctx, tree, cfg); err != nil {
+		if f.Corpus, err = loader.Load(ctx, fsys, cfg); err != nil {
 			return nil, err
 		}
 		f.Outcome = Check(f.Corpus, all, o)
@@ -52,9 +49,7 @@ func Fix(ctx context.Context, fsys fs.FS, cfg *config.Config, all []*Rule, o Opt
 			if _, ok := f.Before[path]; !ok {
 				f.Before[path] = file.Content()
 			}
-			fixed, made := diag.Apply(file, list)
-			f.Files[path] = fixed
-			f.Edits += len(made)
+			f.Files[path], _ = diag.Apply(file, list)
 		}
 	}
 }

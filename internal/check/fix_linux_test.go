@@ -46,7 +46,7 @@ func TestFixOldFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := string(fixed.Files["domains/a/first-principles.md"])
-	if !strings.Contains(text, "See P1 Waits are Bounded.") || fixed.Edits != 1 {
-		t.Errorf("%d edits gave %q", fixed.Edits, text)
+	if !strings.Contains(text, "See P1 Waits are Bounded.") {
+		t.Errorf("the fixed text is %q", text)
 	}
 }

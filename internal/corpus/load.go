@@ -45,7 +45,7 @@ func (t *tree) file(cfg *config.Config, name string) *source.File {
 		}
 		fault = parse.Unreadable(name, "source/unreadable", "the file was skipped: "+why, hint)
 	} else {
-		data, fault = content(t.fsys, name)
+		data, fault = t.content(name)
 	}
 	if fault == nil {
 		if source.Invalid(data) < 0 {
@@ -69,6 +69,14 @@ func (t *tree) patterns(cfg *config.Config) []*source.File {
 		}
 	}
 	return out
+}
+
+// content returns the edited content of a file, or else reads the file.
+func (t *tree) content(name string) ([]byte, *parse.Document) {
+	if data, ok := t.edited[name]; ok {
+		return data, nil
+	}
+	return content(t.fsys, name)
 }
 
 // content is the content of a file, or a document that says why there is none.
@@ -108,6 +116,7 @@ func unreadable(name string, err error) *parse.Document {
 type tree struct {
 	fsys      fs.FS
 	documents []string
+	edited    map[string][]byte          // see [Loader.Edited]
 	faults    map[string]*parse.Document // documents that are not read, with the reason
 	ignored   []string                   // files that the configuration or git ignores
 	strays    []string                   // first-principles documents outside of the collections

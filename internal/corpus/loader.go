@@ -26,6 +26,8 @@ type Loader struct {
 	Limit int64
 	// ForSite makes closed documents keep what pages show about them, such as their links.
 	ForSite bool
+	// Edited maps paths to content that replaces the files on disk. It can't be used with Limit.
+	Edited map[string][]byte
 
 	mu     sync.Mutex
 	parsed map[string]parsed
@@ -67,6 +69,7 @@ func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Cor
 		l.ids, l.parsed = cfg.IDs, nil
 	}
 	l.mu.Unlock()
+	t.edited = l.Edited
 	c := newCorpus(t, cfg)
 	if 0 < l.Limit && l.Limit < t.size && slices.ContainsFunc(c.Documents, c.mayDefine) {
 		err = l.inParts(ctx, c)
@@ -107,7 +110,7 @@ func (l *Loader) atOnce(ctx context.Context, c *Corpus) error {
 // it has not changed since, else nil.
 func (l *Loader) known(t *tree, name string) *parse.Document {
 	v, ok := t.versions[name]
-	if !ok {
+	if _, edited := t.edited[name]; edited || !ok {
 		return nil
 	}
 	l.mu.Lock()
@@ -120,7 +123,7 @@ func (l *Loader) known(t *tree, name string) *parse.Document {
 
 // read parses a file, or finds what its content was parsed to before.
 func (l *Loader) read(t *tree, name string, ids []string) *parse.Document {
-	content, fault := content(t.fsys, name)
+	content, fault := t.content(name)
 	if fault != nil {
 		return fault
 	}

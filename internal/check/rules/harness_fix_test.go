@@ -40,8 +40,8 @@ func fixAll(t *testing.T, tree map[string][]byte, before []*diag.Diagnostic, rul
 		fsys[name] = &fstest.MapFile{Data: content}
 	}
 	again, err := check.Fix(context.Background(), fsys, cfg, rules, baselineOf(t, tree), all)
-	if err != nil || again.Edits > 0 {
-		t.Errorf("fixing what is fixed makes %d edits (%v)", again.Edits, err)
+	if err != nil || len(again.Files) > 0 {
+		t.Errorf("a second fix changes %d files (%v)", len(again.Files), err)
 	}
 	options.Withheld = true
 	return newFindings(check.Check(Load(t, tree, rules), rules, options).Diagnostics, fixed.Outcome.Diagnostics)
