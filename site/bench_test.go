@@ -26,7 +26,7 @@ func BenchmarkCheck(b *testing.B) {
 	c, _ := generated(b)
 	all := rules.All()
 	for b.Loop() {
-		for _, d := range check.Run(c, all) {
+		for _, d := range check.Check(c, all, check.Options{}).Diagnostics {
 			if d.Severity > 1 {
 				b.Fatalf("the generated corpus is not sound: %s", d.Message)
 			}

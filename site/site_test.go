@@ -31,7 +31,7 @@ func build(t testing.TB, fsys fs.FS) []File {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return buildOptions(t, c, fsys, Options{Findings: check.Run(c, rules.All())})
+	return buildOptions(t, c, fsys, Options{Findings: check.Check(c, rules.All(), check.Options{}).Diagnostics})
 }
 
 // buildOptions renders a loaded corpus with options.
@@ -61,7 +61,7 @@ var ownOnce = sync.OnceValues(func() ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Build(c, own(), Options{Findings: check.Run(c, rules.All())})
+	return Build(c, own(), Options{Findings: check.Check(c, rules.All(), check.Options{}).Diagnostics})
 })
 
 // archive returns the file system of a txtar text.
@@ -117,7 +117,7 @@ func TestCrawl(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		crawl(t, buildOptions(t, c, own(), Options{Findings: check.Run(c, rules.All()), URL: "https://example.org/a/b/"}), "a/b/")
+		crawl(t, buildOptions(t, c, own(), Options{Findings: check.Check(c, rules.All(), check.Options{}).Diagnostics, URL: "https://example.org/a/b/"}), "a/b/")
 	})
 }
 

@@ -135,7 +135,7 @@ func TestSeedFindings(t *testing.T) {
 	}
 	got := map[string][]string{}
 	errors, warnings := 0, 0
-	for _, d := range check.Run(c, rules.All()) {
+	for _, d := range check.Check(c, rules.All(), check.Options{}).Diagnostics {
 		switch d.Severity {
 		case diag.Error:
 			errors++

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -54,27 +53,20 @@ func ReadBaseline(name string, content []byte) (*Baseline, error) {
 	// Someone who keeps the entries of both sides of a merge may miss a comma.
 	text := missingComma.ReplaceAllString(file.Text, "},$1{")
 	text = lastComma.ReplaceAllString(text, "}$1]")
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.DisallowUnknownFields()
-	err := decoder.Decode(&doc)
+	at, err := source.InvalidJSON(strings.TrimRight(text, " \t\n"))
 	if err == nil {
-		if _, end := decoder.Token(); end != io.EOF {
-			err = errors.New("unexpected text after the JSON")
-		}
+		decoder := json.NewDecoder(strings.NewReader(text))
+		decoder.DisallowUnknownFields()
+		err = decoder.Decode(&doc)
+		at = int(decoder.InputOffset())
+	} else if strings.HasSuffix(err.Error(), "after top-level value") {
+		err = errors.New("unexpected text after the JSON")
+	}
+	if kind, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		err = fmt.Errorf("unexpected %s", kind.Value)
 	}
 	if err != nil {
-		line := file.Line(int(decoder.InputOffset()))
-		var syntax *json.SyntaxError
-		var kind *json.UnmarshalTypeError
-		switch {
-		case errors.As(err, &syntax):
-			line = file.Line(int(syntax.Offset) - 1)
-		case errors.As(err, &kind):
-			err = fmt.Errorf("unexpected %s", kind.Value)
-		case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-			line, err = file.Line(len(strings.TrimSpace(file.Text))), errors.New("unexpected end of file")
-		}
-		return nil, fmt.Errorf("%s:%d: invalid baseline: %w; %s", name, line, err, remedy)
+		return nil, fmt.Errorf("%s:%d: invalid baseline: %w; %s", name, file.Line(at), err, remedy)
 	}
 	if doc.Schema != 1 {
 		return nil, fmt.Errorf("%s has schema %d, but this version of atelier only supports schema 1; %s", name, doc.Schema, remedy)

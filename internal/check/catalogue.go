@@ -8,6 +8,7 @@ import (
 
 	"atelier/internal/config"
 	"atelier/internal/corpus"
+	"atelier/internal/source"
 )
 
 // Select returns the rules that names or groups choose, or all rules if none is given.
@@ -26,14 +27,9 @@ func Select(rules []*Rule, selected, ignored []string) ([]*Rule, error) {
 	if err != nil {
 		return nil, err
 	}
-	var out []*Rule
-	for _, r := range rules {
-		if len(chosen) > 0 && !covers(chosen, r) || covers(skipped, r) {
-			continue
-		}
-		out = append(out, r)
-	}
-	return out, nil
+	return source.Filter(rules, func(r *Rule) bool {
+		return (len(chosen) == 0 || covers(chosen, r)) && !covers(skipped, r)
+	}), nil
 }
 
 // currentNames are the current names of rules and groups, "" for each that was removed.
@@ -41,7 +37,7 @@ func currentNames(rules []*Rule, names []string) ([]string, error) {
 	out := make([]string, len(names))
 	for i, name := range names {
 		out[i], _ = Current(name)
-		if out[i] != "" && !known(rules, out[i]) {
+		if out[i] != "" && !slices.Contains(ruleNames(rules), out[i]) {
 			return nil, fmt.Errorf("unknown rule or group %q%s", name, DidYouMean(name, ruleNames(rules)))
 		}
 	}
@@ -51,10 +47,6 @@ func currentNames(rules []*Rule, names []string) ([]string, error) {
 // KnownNames are the names of rules and groups, for reading a configuration.
 func KnownNames(rules []*Rule) config.Known {
 	return config.Known{Rules: ruleNames(rules), Current: Current, DidYouMean: DidYouMean}
-}
-
-func known(rules []*Rule, name string) bool {
-	return slices.ContainsFunc(rules, func(r *Rule) bool { return r.Name == name || r.Group() == name })
 }
 
 func covers(names []string, r *Rule) bool {

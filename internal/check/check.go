@@ -164,16 +164,6 @@ func Kept[T any](p *Pass) []T {
 	return out
 }
 
-// Run runs rules over a corpus, in parallel, and returns their findings in
-// order, without those that follow from others. It knows nothing of comments
-// and configuration: see [Check].
-func Run(c *corpus.Corpus, rules []*Rule) []*diag.Diagnostic {
-	in := Inspect(rules, nil)
-	in.Part(c)
-	found := in.run(c, rules, &Pass{Rules: rules, catalogue: rules})
-	return withhold(c, found, nil)
-}
-
 // An Inspection collects what rules find in the parts of a corpus.
 type Inspection struct {
 	// Unnamed says that nobody needs the fingerprints of the findings.

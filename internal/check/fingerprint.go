@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -35,15 +36,12 @@ func FingerprintsAs(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]s
 	for i, d := range ds {
 		at := start{d.Rule, d.File.Path, d.Passage}
 		if started[at] == nil {
-			path := d.File.Path
-			if old, ok := before[path]; ok {
-				path = old
-			}
+			path := cmp.Or(before[d.File.Path], d.File.Path)
 			h := sha256.New().(hash.Cloner)
 			fmt.Fprintf(h, "%s\x00%s\x00%s\x00", d.Rule, path, *d.Passage)
 			started[at] = h
 		}
-		h := clone(started[at])
+		h, _ := started[at].Clone() // never fails for SHA-256
 		fmt.Fprint(h, source.OneLine(d.Target))
 		key := [sha256.Size]byte(h.Sum(nil))
 		ordinals[key]++
@@ -51,14 +49,6 @@ func FingerprintsAs(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]s
 		out[i] = hex.EncodeToString(h.Sum(nil)[:16])
 	}
 	return out
-}
-
-func clone(h hash.Cloner) hash.Hash {
-	c, err := h.Clone()
-	if err != nil {
-		panic(err) // a SHA-256 of the standard library can be cloned
-	}
-	return c
 }
 
 // setPassages gives findings the text that they stand in: a paragraph, heading, or cell, or, for

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"atelier/internal/diag"
+	"atelier/internal/source"
 )
 
 // Joined is the outcome as it is shown: the findings of one group are one finding, with
@@ -51,10 +52,7 @@ const mostPlaces = 1000
 // join is the first finding with the places of the others.
 func join(first *diag.Diagnostic, group []*diag.Diagnostic) *diag.Diagnostic {
 	d := *first
-	d.Message += " (and 1 more place)"
-	if more := len(group) - 1; more > 1 {
-		d.Message = fmt.Sprintf("%s (and %d more places)", first.Message, more)
-	}
+	d.Message += " (and " + source.Count(len(group)-1, "more place") + ")"
 	d.Related = slices.Clone(d.Related)
 	for _, other := range group[:min(len(group), mostPlaces)] {
 		if other == first {

@@ -8,6 +8,7 @@ import (
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // An Outcome is what a check found, after configuration and comments have had
@@ -63,17 +64,10 @@ func (in *Inspection) Outcome(c *corpus.Corpus, o Options) Outcome {
 	if chosen == nil {
 		chosen = all
 	}
-	var early, late, last, active []*Rule
-	for _, r := range all {
-		switch {
-		case r.Last:
-			last = append(last, r)
-		case r.Late:
-			late = append(late, r)
-		default:
-			early = append(early, r)
-		}
-	}
+	early := source.Filter(all, func(r *Rule) bool { return !r.Late && !r.Last })
+	late := source.Filter(all, func(r *Rule) bool { return r.Late && !r.Last })
+	last := source.Filter(all, func(r *Rule) bool { return r.Last })
+	var active []*Rule
 	for _, r := range chosen {
 		if s, set := c.Config.SeverityOf(r.Name); !set || s != diag.Off {
 			active = append(active, r)
@@ -122,12 +116,7 @@ func (in *Inspection) Outcome(c *corpus.Corpus, o Options) Outcome {
 		}
 		found = withhold(c, found, unseen)
 	}
-	for _, d := range found {
-		if wanted(d) {
-			out.Diagnostics = append(out.Diagnostics, d)
-		}
-	}
-	out.Diagnostics = append(out.Diagnostics, further(last)...)
+	out.Diagnostics = append(source.Filter(found, wanted), further(last)...)
 	diag.Sort(out.Diagnostics)
 	for _, d := range out.Diagnostics {
 		setSeverity(c, d)

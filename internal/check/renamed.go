@@ -1,6 +1,10 @@
 package check
 
-import "fmt"
+import (
+	"fmt"
+	"maps"
+	"slices"
+)
 
 // A formerName is what became of a rule or group that no longer exists.
 type formerName struct {
@@ -64,10 +68,4 @@ func Current(name string) (now, message string) {
 }
 
 // FormerNames are the names of rules and groups that no longer exist.
-func FormerNames() []string {
-	names := make([]string, 0, len(formerNames))
-	for name := range formerNames {
-		names = append(names, name)
-	}
-	return names
-}
+func FormerNames() []string { return slices.Collect(maps.Keys(formerNames)) }

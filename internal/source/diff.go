@@ -1,8 +1,10 @@
 package source
 
 import (
+	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/sergi/go-diff/diffmatchpatch"
 )
@@ -30,7 +32,7 @@ func DiffWords(before, after string) []DiffSegment {
 	d.DiffTimeout = 0 // a result must not depend on the clock
 	// go-diff compares lines as a whole: each token gets its own line.
 	lines := func(tokens []string) string { return strings.Join(append(tokens, ""), "\n") }
-	olds, news := tokens(strings.Join(strings.Fields(before), " ")), tokens(strings.Join(strings.Fields(after), " "))
+	olds, news := tokens(OneLine(before)), tokens(OneLine(after))
 	if start, end := common(olds, news); len(olds)+len(news)-2*(start+end) > mostTokens {
 		return replaced(olds, news, start, end)
 	}
@@ -66,37 +68,24 @@ func common(a, b []string) (start, end int) {
 
 // replaced is the difference of two texts if all between their common start and end is new.
 func replaced(a, b []string, start, end int) []DiffSegment {
-	var out []DiffSegment
-	for _, part := range []struct {
-		op     DiffOp
-		tokens []string
-	}{{DiffEqual, a[:start]}, {DiffDelete, a[start : len(a)-end]}, {DiffInsert, b[start : len(b)-end]}, {DiffEqual, a[len(a)-end:]}} {
-		if len(part.tokens) > 0 {
-			out = append(out, DiffSegment{part.op, strings.Join(part.tokens, "")})
-		}
-	}
-	return out
+	return slices.DeleteFunc([]DiffSegment{
+		{DiffEqual, strings.Join(a[:start], "")},
+		{DiffDelete, strings.Join(a[start:len(a)-end], "")},
+		{DiffInsert, strings.Join(b[start:len(b)-end], "")},
+		{DiffEqual, strings.Join(a[len(a)-end:], "")},
+	}, func(s DiffSegment) bool { return s.Text == "" })
 }
 
 // tokens cuts a text into words, and single characters that are no letters.
 func tokens(text string) []string {
-	var out []string
-	start := -1
-	for i, r := range text {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_' || r == '\'' || r == '’' {
-			if start < 0 {
-				start = i
-			}
-			continue
-		}
-		if start >= 0 {
-			out = append(out, text[start:i])
-			start = -1
-		}
-		out = append(out, string(r))
+	inWord := func(r rune) bool {
+		return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("_'’", r)
 	}
-	if start >= 0 {
-		out = append(out, text[start:])
+	var out []string
+	for text != "" {
+		_, size := utf8.DecodeRuneInString(text)
+		size = max(size, len(text)-len(strings.TrimLeftFunc(text, inWord)))
+		out, text = append(out, text[:size]), text[size:]
 	}
 	return out
 }

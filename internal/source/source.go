@@ -64,56 +64,31 @@ const step = 256
 // NewFile normalises content and indexes its lines. It accepts any bytes; use
 // [Invalid] first to learn whether they are text at all.
 func NewFile(name string, content []byte) *File {
-	f := &File{Path: path.Clean(name), content: string(content)}
-	removed := 0
-	if bytes.HasPrefix(content, []byte(BOM)) {
-		content = content[len(BOM):]
-		removed = len(BOM)
+	f := &File{Path: path.Clean(name), content: string(content), LineEnd: "\n"}
+	f.Text = strings.TrimPrefix(f.content, BOM)
+	if strings.Contains(f.Text, "\r") {
+		f.normalize()
 	}
-	f.LineEnd, f.Text = "\n", f.content[removed:]
-	if bytes.IndexByte(content, '\r') < 0 {
-		f.lines = make([]int, 1, strings.Count(f.Text, "\n")+1)
-		for line := range strings.Lines(f.Text) {
-			if line[len(line)-1] == '\n' {
-				f.lines = append(f.lines, f.lines[len(f.lines)-1]+len(line))
-			}
+	f.lines = make([]int, 1, strings.Count(f.Text, "\n")+1)
+	for line := range strings.Lines(f.Text) {
+		if line[len(line)-1] == '\n' {
+			f.lines = append(f.lines, f.lines[len(f.lines)-1]+len(line))
 		}
-		f.countRunes()
-		return f
 	}
-	f.startLine(0, removed)
-	var text strings.Builder
-	text.Grow(len(content))
-	for len(content) > 0 {
-		i := bytes.IndexAny(content, "\r\n")
-		if i < 0 {
-			text.Write(content)
-			break
-		}
-		end := "\n"
-		if content[i] == '\r' {
-			end = "\r"
-			if bytes.HasPrefix(content[i:], []byte("\r\n")) {
-				end = "\r\n"
-				removed++
-			}
-		}
-		if len(f.lines) == 1 {
-			f.LineEnd = end
-		}
-		text.Write(content[:i])
-		text.WriteByte('\n')
-		content = content[i+len(end):]
-		f.startLine(text.Len(), text.Len()+removed)
-	}
-	f.Text = text.String()
 	f.countRunes()
 	return f
 }
 
-func (f *File) startLine(offset, original int) {
-	f.lines = append(f.lines, offset)
-	f.original = append(f.original, original)
+// normalize replaces CRLF and CR with LF, and records where each line starts on disk.
+func (f *File) normalize() {
+	f.original = []int{len(f.content) - len(f.Text)}
+	for i := range len(f.content) {
+		if c := f.content[i]; c == '\n' || c == '\r' && !strings.HasPrefix(f.content[i:], "\r\n") {
+			f.original = append(f.original, i+1)
+		}
+	}
+	f.LineEnd = strings.Clone(f.content[strings.IndexAny(f.content, "\r\n"):f.original[1]])
+	f.Text = strings.ReplaceAll(strings.ReplaceAll(f.Text, "\r\n", "\n"), "\r", "\n")
 }
 
 // Invalid returns the offset of the first byte of content that cannot be text

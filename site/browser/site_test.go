@@ -116,7 +116,7 @@ func everything(before, c *corpus.Corpus) site.Options {
 	}
 	return site.Options{
 		Title: "Tides & Quays", URL: "https://example.org" + base, Repository: "https://example.org/tides.git",
-		Changes: known, Findings: check.Run(c, rules.All()), Weeks: []site.Week{{End: time.Unix(1790000000, 0), Changes: changes.Compare(before, c).Changes}},
+		Changes: known, Findings: check.Check(c, rules.All(), check.Options{}).Diagnostics, Weeks: []site.Week{{End: time.Unix(1790000000, 0), Changes: changes.Compare(before, c).Changes}},
 	}
 }
 

@@ -51,7 +51,7 @@ func findingsOf(c *corpus.Corpus, rule string) []string {
 		panic("unknown rule " + rule)
 	}
 	var out []string
-	for _, d := range check.Run(c, All()) {
+	for _, d := range check.Check(c, All(), check.Options{}).Diagnostics {
 		if d.Rule == rule {
 			out = append(out, Concise(d))
 		}

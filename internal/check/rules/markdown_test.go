@@ -16,7 +16,7 @@ func markdownFindings(t *testing.T, rule, text string) []*diag.Diagnostic {
 	t.Helper()
 	c := rules.Load(t, map[string][]byte{"review/notes.md": []byte("# Notes\n\n" + text)}, rules.All())
 	var out []*diag.Diagnostic
-	for _, d := range check.Run(c, rules.All()) {
+	for _, d := range check.Check(c, rules.All(), check.Options{}).Diagnostics {
 		if d.Rule == "markdown/"+rule {
 			out = append(out, d)
 		}

@@ -28,7 +28,7 @@ func group(t *testing.T, fsys fs.FS, groups ...string) []string {
 		t.Fatal(err)
 	}
 	var out []string
-	for _, d := range check.Run(c, selected) {
+	for _, d := range check.Check(c, selected, check.Options{}).Diagnostics {
 		out = append(out, rules.Concise(d))
 	}
 	return out

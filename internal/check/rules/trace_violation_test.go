@@ -43,7 +43,7 @@ func findings(t *testing.T, c *corpus.Corpus, name string, others ...*check.Rule
 		t.Fatal(err)
 	}
 	var out []*diag.Diagnostic
-	for _, d := range check.Run(c, append(selected, others...)) {
+	for _, d := range check.Check(c, append(selected, others...), check.Options{}).Diagnostics {
 		if d.Rule == name {
 			out = append(out, d)
 		}
