@@ -93,3 +93,12 @@ func TestDomainWithCoreLikeHeading(t *testing.T) {
 		t.Errorf("core %+v, %d domains", c.Core, len(c.Domains))
 	}
 }
+
+func TestOtherThingWithoutCoreDocument(t *testing.T) {
+	c := small(t, map[string]string{
+		"domains/a/first-principles.md": "# A\n\n### P1. One\n\nThis derives from `C1 Correctness`. Use a C5 instance.\n",
+	})
+	if got := c.References[len(c.References)-1].Text; got != "C1" {
+		t.Errorf("the last reference is %s, want C1", got)
+	}
+}

@@ -395,7 +395,11 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 }
 
 func (r *resolver) core(m *parse.Mention) *Reference {
-	if r.notCitation(m) || !r.c.HasCores || namesOtherThing(m) && !r.strict(m, r.c.Core.titles) {
+	var titles []title
+	if r.c.Core != nil {
+		titles = r.c.Core.titles
+	}
+	if r.notCitation(m) || !r.c.HasCores || namesOtherThing(m) && !r.strict(m, titles) {
 		return nil
 	}
 	ref := &Reference{Kind: ToCore}
@@ -408,7 +412,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 		ref.Core, ref.Status, ref.Anchor = core, Resolved, core.Anchor()
 		return ref
 	}
-	if !r.strict(m, r.c.Core.titles) && !r.looksCited(m, len(r.c.Cores)) {
+	if !r.strict(m, titles) && !r.looksCited(m, len(r.c.Cores)) {
 		return nil
 	}
 	ref.Status, ref.Fault = Dangling, NoAnchor
