@@ -14,7 +14,7 @@ import (
 	"atelier/internal/corpus"
 )
 
-// TestAddressesAreReserved checks that the corpus reserves the path of every generated file.
+// TestAddressesAreReserved checks that the table of addresses and the site have the same files.
 func TestAddressesAreReserved(t *testing.T) {
 	for name, fsys := range map[string]fs.FS{"large": archive(large), "own": own(), "plain": archive("-- domains/a.md --\n# A\n")} {
 		c, err := corpus.Load(t.Context(), fsys, config.Default())
@@ -22,6 +22,7 @@ func TestAddressesAreReserved(t *testing.T) {
 			t.Fatal(err)
 		}
 		table := c.Addresses()
+		claimed := table.Claimed()
 		if clashes := table.Clashes(); len(clashes) > 0 {
 			t.Errorf("%s: clashes %v", name, clashes)
 		}
@@ -31,25 +32,18 @@ func TestAddressesAreReserved(t *testing.T) {
 		} else {
 			files = buildWith(t, fsys, Options{URL: "https://example.org/"})
 		}
-		published := map[string]bool{}
-		for _, d := range c.Documents {
-			published[table.Document(d)], published[corpus.MarkdownTwin(table.Document(d))] = true, true
-		}
-		for _, f := range table.Files() {
-			published[table.File(f)] = true
-		}
-		for _, a := range table.Aliases() {
-			published[a.Path] = true
-		}
 		made := map[string]bool{corpus.SiteMarker: true, corpus.SiteMapFile: true, corpus.FeedFile: true}
+		for _, f := range table.Files() {
+			made[corpus.FoldPath(table.File(f))] = true
+		}
 		for _, f := range files {
 			made[corpus.FoldPath(f.Path)] = true
-			own := strings.HasPrefix(f.Path, corpus.SearchShards) || slices.Contains(table.Reserved(), corpus.FoldPath(f.Path))
-			if !published[f.Path] && !own {
+			own := strings.HasPrefix(f.Path, corpus.SearchShards) || slices.Contains(claimed, corpus.FoldPath(f.Path))
+			if !own {
 				t.Errorf("%s: the site has %s, which isn't reserved; reserve it in internal/corpus/address_assign.go", name, f.Path)
 			}
 		}
-		for _, reserved := range table.Reserved() {
+		for _, reserved := range claimed {
 			if !made[reserved] && !sometimes.MatchString(reserved) {
 				t.Errorf("%s: %s is reserved, but the site doesn't have it; add the page, or reserve it only if it exists", name, reserved)
 			}

@@ -71,8 +71,7 @@ type Addresses struct {
 	files     map[string]string
 	aliases   []Alias
 	clashes   []AddressClash
-	taken     map[string]string // the owner of a path, folded
-	reserved  []string          // what the site's own pages and files claim
+	taken     map[string]string // what stands at a path, folded
 	folders   map[string]bool   // folded
 }
 
@@ -92,15 +91,12 @@ type AddressClash struct {
 	// By says what has the address, and Got where the thing is published
 	// instead, "" where it is not.
 	By, Got string
-	// ByAlias says that another alias has it.
-	ByAlias bool
 }
 
 // Addresses gives everything in the corpus its address.
 func (c *Corpus) Addresses() *Addresses {
 	t := &Addresses{Indexes: c.indexPages(), documents: map[*Document]string{}, files: map[string]string{}, taken: map[string]string{}, folders: map[string]bool{}}
 	t.reserve(c)
-	t.reserved = slices.Collect(maps.Keys(t.taken))
 	t.assignDocuments(c)
 	for _, name := range c.linkedFiles() {
 		got, by := t.place(name, "-file", "", name)
@@ -109,7 +105,6 @@ func (c *Corpus) Addresses() *Addresses {
 			t.clashes = append(t.clashes, AddressClash{File: name, Wanted: name, By: by, Got: got})
 		}
 	}
-	aliases := map[string]bool{}
 	for _, d := range c.Documents {
 		for _, text := range d.Aliases() {
 			page, ok := parse.AliasPage(text)
@@ -117,11 +112,10 @@ func (c *Corpus) Addresses() *Addresses {
 				continue // the check says so
 			}
 			if by := t.takenBy(page); by != "" {
-				t.clashes = append(t.clashes, AddressClash{Document: d, Alias: text, Wanted: page, By: by, ByAlias: aliases[FoldPath(page)]})
+				t.clashes = append(t.clashes, AddressClash{Document: d, Alias: text, Wanted: page, By: by})
 				continue
 			}
 			t.claim(page, "an alias of "+d.Path)
-			aliases[FoldPath(page)] = true
 			t.aliases = append(t.aliases, Alias{d, page})
 		}
 	}
@@ -136,14 +130,7 @@ func (t *Addresses) Document(d *Document) string { return t.documents[d] }
 func (t *Addresses) File(name string) string { return t.files[name] }
 
 // Files are the files of the corpus that are put on the site, sorted.
-func (t *Addresses) Files() []string {
-	var out []string
-	for name := range t.files {
-		out = append(out, name)
-	}
-	slices.Sort(out)
-	return out
-}
+func (t *Addresses) Files() []string { return slices.Sorted(maps.Keys(t.files)) }
 
 // Aliases are the pages that lead from old paths.
 func (t *Addresses) Aliases() []Alias { return t.aliases }
@@ -152,9 +139,8 @@ func (t *Addresses) Aliases() []Alias { return t.aliases }
 // addresses are given.
 func (t *Addresses) Clashes() []AddressClash { return t.clashes }
 
-// Reserved are the addresses of the site's own pages and files, folded and sorted,
-// beside those in the folders of the search and the previews.
-func (t *Addresses) Reserved() []string { return slices.Sorted(slices.Values(t.reserved)) }
+// Claimed returns all addresses in use, folded and sorted, except those of the search index.
+func (t *Addresses) Claimed() []string { return slices.Sorted(maps.Keys(t.taken)) }
 
 // reserve claims the addresses of the site's own.
 func (t *Addresses) reserve(c *Corpus) {
@@ -169,7 +155,7 @@ func (t *Addresses) reserve(c *Corpus) {
 		t.claim(name, "a built-in file")
 	}
 	indexes := t.Indexes
-	for _, page := range indexes.All() {
+	for _, page := range indexes.all {
 		t.claim(page, "an index of all documents")
 	}
 	for _, page := range []string{indexes.Violations, indexes.Examples, indexes.Comparisons} {

@@ -71,9 +71,6 @@ func (c *Corpus) alphabetPages(ids int) []string {
 	return pages
 }
 
-// All are the pages that are made.
-func (in IndexPages) All() []string { return in.all }
-
 // IsPhase reports whether a text names a phase, "v0.4 P2", and not a milestone alone.
 func IsPhase(name string) bool {
 	_, ok := ParseSince(name)

@@ -64,7 +64,6 @@ type Corpus struct {
 	ByMkDocs bool
 
 	byPath     map[string]*Document
-	folded     map[string]*Document
 	domainName map[string]*Domain
 	domainPath map[string]*Domain
 	named      map[string]string // names of domains that only references know -> folder
@@ -75,7 +74,6 @@ type Corpus struct {
 	typos      map[string]string // domain names by their likely typos
 	prefixes   map[string]RegisterKind
 	defining   map[*parse.Mention]*Entry
-	exceptions []exception
 	tree       *tree
 	inverse    func() *inverse
 	whole      *Corpus
@@ -274,11 +272,7 @@ func CoreNumbers(mentions []*parse.Mention) []int {
 
 // CoreIDs are the ids of cores by number, "C1" and "C4"; never nil.
 func CoreIDs(numbers []int) []string {
-	ids := make([]string, len(numbers))
-	for i, n := range numbers {
-		ids[i] = "C" + strconv.Itoa(n)
-	}
-	return ids
+	return source.Map(numbers, func(n int) string { return "C" + strconv.Itoa(n) })
 }
 
 // A Violation is a row that says which breach breaks which principle.
@@ -366,19 +360,10 @@ func (c *Corpus) DomainByName(name string) *Domain {
 // DomainsNamed are the domains that a name may mean: those of that name, or else
 // those of which it is the last part.
 func (c *Corpus) DomainsNamed(name string) []*Domain {
-	var whole, last []*Domain
-	for _, d := range c.sameName[name] {
-		switch name {
-		case d.Name:
-			whole = append(whole, d)
-		case d.Short:
-			last = append(last, d)
-		}
-	}
-	if len(whole) > 0 {
+	if whole := source.Filter(c.sameName[name], func(d *Domain) bool { return d.Name == name }); len(whole) > 0 {
 		return whole
 	}
-	return last
+	return slices.Clone(c.sameName[name])
 }
 
 // CoreByNumber is the core of that number, or nil.

@@ -8,28 +8,20 @@ import (
 	"unicode"
 
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // Ordinary text can look like a reference: a C5 instance, a P12 file, or the day D-7.
 // The functions in this file decide by the words around a mention.
 
-// wordSet makes a set from words that are separated by spaces.
-func wordSet(words string) map[string]bool {
-	set := map[string]bool{}
-	for word := range strings.FieldsSeq(words) {
-		set[word] = true
-	}
-	return set
-}
-
 var (
 	// otherThings are nouns that show that the number before them isn't a principle.
-	otherThings = wordSet("certificate compiler connector diagram file incident instance keystore latency percentile plug ticket")
-	citesBefore = wordSet("also applies apply breaches breaks by follows per principle principles rule see under violates violating")
-	citesAfter  = wordSet("applies asks breach covers demands forbids requires says shows violation")
-	folderWords = wordSet("branch directory folder")
+	otherThings = source.WordSet("certificate compiler connector diagram file incident instance keystore latency percentile plug ticket")
+	citesBefore = source.WordSet("also applies apply breaches breaks by follows per principle principles rule see under violates violating")
+	citesAfter  = source.WordSet("applies asks breach covers demands forbids requires says shows violation")
+	folderWords = source.WordSet("branch directory folder")
 	// linkingWords can come between a name and the word "anti-pattern".
-	linkingWords = wordSet("a an and are as called is like named or such the")
+	linkingWords = source.WordSet("a an and are as called is like named or such the")
 )
 
 // reach is how many bytes around a mention are read. A hostile paragraph can contain

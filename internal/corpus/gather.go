@@ -49,18 +49,19 @@ func (d *Document) RoadmapPhases() iter.Seq2[string, *parse.Row] {
 
 // Aliases are the old paths of a document that its front matter names, as they
 // are written.
-func (d *Document) Aliases() []string {
-	switch value := d.Front.Values["aliases"].(type) {
-	case string:
-		return []string{value}
-	case []any:
-		var out []string
-		for _, item := range value {
-			if text, ok := item.(string); ok {
-				out = append(out, text)
-			}
-		}
-		return out
+func (d *Document) Aliases() []string { return yamlStrings(d.Front.Values["aliases"]) }
+
+// yamlStrings returns the strings in a YAML value that is a string or a list.
+func yamlStrings(value any) []string {
+	list, ok := value.([]any)
+	if !ok {
+		list = []any{value}
 	}
-	return nil
+	var out []string
+	for _, item := range list {
+		if text, ok := item.(string); ok {
+			out = append(out, text)
+		}
+	}
+	return out
 }

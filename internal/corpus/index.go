@@ -1,6 +1,10 @@
 package corpus
 
-import "atelier/internal/parse"
+import (
+	"slices"
+
+	"atelier/internal/parse"
+)
 
 // inverse is the index from what is named to where it is named. Ids and anti-patterns are
 // found by name, since some are names of nothing.
@@ -139,11 +143,8 @@ func (c *Corpus) DerivedFrom(core *Core) []*Principle {
 	var out []*Principle
 	for _, d := range c.Domains {
 		for _, p := range d.Principles {
-			for _, n := range p.CoreNumbers() {
-				if n == core.Number {
-					out = append(out, p)
-					break
-				}
+			if slices.Contains(p.CoreNumbers(), core.Number) {
+				out = append(out, p)
 			}
 		}
 	}

@@ -9,12 +9,17 @@ import (
 // lettersOf are the letters and digits of a name, in lower case: those of "Getting Started"
 // and "getting-started" are the same.
 func lettersOf(name string) string {
+	return keepLower(name, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) })
+}
+
+// keepLower returns the characters of text for which keep is true, in lowercase.
+func keepLower(text string, keep func(rune) bool) string {
 	return strings.Map(func(r rune) rune {
-		if !unicode.IsLetter(r) && !unicode.IsNumber(r) {
+		if !keep(r) {
 			return -1
 		}
 		return unicode.ToLower(r)
-	}, name)
+	}, text)
 }
 
 // withoutNumber are the letters of a name without the number that it starts with, which

@@ -2,6 +2,7 @@ package corpus
 
 import (
 	"cmp"
+	"math"
 	"path"
 	"slices"
 	"strings"
@@ -15,18 +16,18 @@ import (
 func newCorpus(t *tree, cfg *config.Config) *Corpus {
 	c := &Corpus{
 		Config: cfg, tree: t,
-		byPath: map[string]*Document{}, folded: map[string]*Document{},
+		byPath:     map[string]*Document{},
 		domainName: map[string]*Domain{}, domainPath: map[string]*Domain{}, named: map[string]string{}, sameName: map[string][]*Domain{},
 		antiByName: map[string]string{}, paddedID: map[string]int{},
 		antiByID: map[string]*AntiPattern{}, idByName: map[string]*Entry{}, prefixes: map[string]RegisterKind{},
-		defining: map[*parse.Mention]*Entry{}, exceptions: exceptions(cfg.NotCitations),
+		defining: map[*parse.Mention]*Entry{},
 	}
 	c.whole, c.inverse, c.names = c, sync.OnceValue(c.index), sync.OnceValue(c.namesInTree)
 	c.sources = &unreadSources{documents: map[string]*Document{}}
 	for _, name := range t.documents {
 		d := newDocument(nil, name)
 		c.Documents = append(c.Documents, d)
-		c.byPath[name], c.folded[strings.ToLower(name)] = d, d
+		c.byPath[name] = d
 	}
 	return c
 }
@@ -95,7 +96,6 @@ func (c *Corpus) everythingIsRoot() {
 // findDomains gives every document its kind and domain.
 func (c *Corpus) findDomains() {
 	for _, d := range c.Documents {
-		d.Kind = KindPage
 		dir := c.Config.DomainOf(d.Path)
 		if dir == "" || !c.inCollection(d.Path) {
 			continue
@@ -109,20 +109,14 @@ func (c *Corpus) findDomains() {
 			continue // one of the files in a folder, which need not define principles
 		}
 		domain := &Domain{Path: dir, Collection: c.collectionOf(d.Path), First: d, byNumber: map[int]*Principle{}}
-		domain.Name = strings.TrimPrefix(strings.TrimPrefix(dir, domain.Collection), "/")
-		if domain.Name == "" {
-			domain.Name = path.Base(dir)
-		}
+		domain.Name = cmp.Or(strings.TrimPrefix(strings.TrimPrefix(dir, domain.Collection), "/"), path.Base(dir))
 		if domain.Name == "." {
 			domain.Name = "principles" // the root has no name
 		}
 		domain.Short = path.Base(domain.Name)
 		c.Domains = append(c.Domains, domain)
 		c.domainPath[dir] = domain
-	}
-	coreDir := ""
-	if c.Core != nil {
-		coreDir = path.Dir(c.Core.Path)
+		c.domainName[domain.Name] = cmp.Or(c.domainName[domain.Name], domain)
 	}
 	for _, d := range c.Documents {
 		switch {
@@ -131,7 +125,7 @@ func (c *Corpus) findDomains() {
 			d.Kind = KindManifest
 		case d.Path == c.Config.Roadmap:
 			d.Kind = KindRoadmap
-		case c.inCollection(d.Path) && path.Dir(d.Path) == coreDir && coreDir != "":
+		case c.Core != nil && c.inCollection(d.Path) && path.Dir(d.Path) == path.Dir(c.Core.Path):
 		case c.inCollection(d.Path):
 			domain := c.enclosingDomain(cmp.Or(c.Config.DomainOf(d.Path), path.Dir(d.Path)))
 			if domain == nil {
@@ -150,16 +144,9 @@ func (c *Corpus) findDomains() {
 			d.Kind = KindGenerated
 		}
 	}
-	// The whole name of one domain comes before the last part of another's.
+	// The full name of a domain takes precedence over the short name of another.
 	for _, d := range c.Domains {
-		if c.domainName[d.Name] == nil {
-			c.domainName[d.Name] = d
-		}
-	}
-	for _, d := range c.Domains {
-		if c.domainName[d.Short] == nil {
-			c.domainName[d.Short] = d
-		}
+		c.domainName[d.Short] = cmp.Or(c.domainName[d.Short], d)
 	}
 }
 
@@ -207,7 +194,7 @@ func (c *Corpus) collectionOf(name string) string {
 func (c *Corpus) orderDomains() {
 	place := func(d *Document) int {
 		if d.Row == nil {
-			return int(^uint(0) >> 1)
+			return math.MaxInt
 		}
 		return d.Row.Place
 	}
@@ -218,15 +205,10 @@ func (c *Corpus) orderDomains() {
 		for _, name := range slices.Compact([]string{d.Name, d.Short}) {
 			c.sameName[name] = append(c.sameName[name], d)
 		}
-		slices.SortStableFunc(d.Documents, func(a, b *Document) int {
-			if (a == d.First) != (b == d.First) {
-				if a == d.First {
-					return -1
-				}
-				return 1
-			}
-			return cmp.Or(cmp.Compare(place(a), place(b)), cmp.Compare(a.Path, b.Path))
-		})
+		slices.SortStableFunc(d.Documents, func(a, b *Document) int { return cmp.Compare(place(a), place(b)) })
+		if i := slices.Index(d.Documents, d.First); i > 0 {
+			d.Documents = slices.Insert(slices.Delete(d.Documents, i, i+1), 0, d.First)
+		}
 	}
 }
 
@@ -273,21 +255,13 @@ func (d *Domain) readTrace() {
 			r := &TraceRow{Row: row, Cores: mentionsOf(t.Cell(row, "Core"), parse.CoreMention), Why: t.Text(row, "Why")}
 			if principles := mentionsOf(t.Cell(row, "P-rule"), parse.PrincipleMention); len(principles) > 0 {
 				r.Mention = principles[0]
+				if p := d.Principle(r.Mention.Number); p != nil && p.Row == nil {
+					p.Row = r
+				}
 			}
 			r.numbers = CoreNumbers(r.Cores)
-			d.Trace.add(d, r)
+			d.Trace.Rows = append(d.Trace.Rows, r)
 		}
-	}
-}
-
-// add adds a row, which the principle takes that it is about if it has none.
-func (t *Trace) add(d *Domain, row *TraceRow) {
-	t.Rows = append(t.Rows, row)
-	if row.Mention == nil {
-		return
-	}
-	if p := d.Principle(row.Mention.Number); p != nil && p.Row == nil {
-		p.Row = row
 	}
 }
 
@@ -343,25 +317,18 @@ func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 		before := cell.Prose.Text[at:m.Start]
 		open, at = open+strings.Count(before, "(")-strings.Count(before, ")"), m.Start
 		ref := d.Reference(m)
-		switch m.Kind {
-		case parse.PrincipleMention:
-			switch {
-			case m.Phase == parse.CertainPhase:
-			case open > 0:
-				v.Secondary = append(v.Secondary, m)
-			default:
-				v.Principles = append(v.Principles, m)
-			}
-		case parse.CoreMention:
+		switch {
+		case m.Phase == parse.CertainPhase:
+		case m.Kind == parse.PrincipleMention && open > 0:
+			v.Secondary = append(v.Secondary, m)
+		case m.Kind == parse.PrincipleMention:
+			v.Principles = append(v.Principles, m)
+		case m.Kind == parse.CoreMention:
 			v.Cores = append(v.Cores, m)
-		case parse.PathMention:
-			if ref != nil {
-				v.Documents = append(v.Documents, m)
-			}
-		case parse.IDMention:
-			if ref != nil {
-				v.IDs = append(v.IDs, m)
-			}
+		case m.Kind == parse.PathMention && ref != nil:
+			v.Documents = append(v.Documents, m)
+		case m.Kind == parse.IDMention && ref != nil:
+			v.IDs = append(v.IDs, m)
 		}
 	}
 	if len(v.Principles) == 0 {

@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -91,8 +92,7 @@ func content(fsys fs.FS, name string) ([]byte, *parse.Document) {
 // unreadable is a document of which the system gives nothing but an error.
 func unreadable(name string, err error) *parse.Document {
 	reason := err
-	var pathError *fs.PathError
-	if errors.As(err, &pathError) {
+	if pathError, ok := errors.AsType[*fs.PathError](err); ok {
 		reason = pathError.Err
 	}
 	message, hint := fmt.Sprintf("the file can't be read: %v", reason), "fix or remove the file"
@@ -197,21 +197,23 @@ const deepest = 100
 // enter notes a folder of the walk, or skips it.
 func (t *tree) enter(cfg *config.Config, globs []string, name string) error {
 	base := path.Base(name)
-	problem := func(message, hint string) {
-		t.problems = append(t.problems, parse.Unreadable(name, "source/unreadable", message, hint).Problems...)
-	}
-	if skipped(cfg, name, base) || cfg.GitIgnored[name] || !cfg.Lists(name) {
+	if Skips(cfg, name) || cfg.GitIgnored[name] || !cfg.Lists(name) {
 		return fs.SkipDir
 	}
 	t.dirs[name] = map[string]bool{}
 	if isDocument(base) && config.Match(globs, name) {
-		problem("this is a folder, but its name ends in .md", "rename the folder")
+		t.problem(name, "this is a folder, but its name ends in .md", "rename the folder")
 	}
 	if strings.Count(name, "/") >= deepest {
-		problem(fmt.Sprintf("this folder is more than %d levels deep, so it was skipped", deepest), "move it closer to the corpus root")
+		t.problem(name, fmt.Sprintf("this folder is more than %d levels deep, so it was skipped", deepest), "move it closer to the corpus root")
 		return fs.SkipDir
 	}
 	return nil
+}
+
+// problem reports a folder that can't be read.
+func (t *tree) problem(name, message, hint string) {
+	t.problems = append(t.problems, parse.Unreadable(name, "source/unreadable", message, hint).Problems...)
 }
 
 // mostBytes is the size of the documents of a corpus that are read, in bytes.
@@ -240,10 +242,12 @@ func (t *tree) document(name string, entry fs.DirEntry) {
 	}
 }
 
-// skipped reports whether a folder is not entered: hidden ones, drafts and built sites (a
-// leading underscore) never are, and dependencies only where a collection names the folder
-// above them. In a tree that isn't a corpus an underscore means nothing.
-func skipped(cfg *config.Config, name, base string) bool {
+// Skips reports whether a folder is not entered: hidden ones, drafts and built
+// sites (a leading underscore) never are, and dependencies only where a
+// collection names the folder above them. In a tree that is no corpus an underscore
+// means nothing.
+func Skips(cfg *config.Config, name string) bool {
+	base := path.Base(name)
 	if strings.HasPrefix(base, ".") || strings.HasPrefix(base, "_") && !cfg.Plain {
 		return true
 	}
@@ -257,10 +261,6 @@ func skipped(cfg *config.Config, name, base string) bool {
 	}
 	return true
 }
-
-// Skips reports whether nothing in a folder can be a document, by the folder's
-// own name.
-func Skips(cfg *config.Config, folder string) bool { return skipped(cfg, folder, path.Base(folder)) }
 
 // Reads reports whether a file at a path, which need not be there, would be read
 // as a document.
@@ -281,11 +281,8 @@ func (t *tree) caseCollisions() {
 			}
 			part := name[:end]
 			folded := strings.ToLower(part)
-			other, ok := seen[folded]
-			if !ok {
-				seen[folded] = part
-				continue
-			}
+			other := cmp.Or(seen[folded], part)
+			seen[folded] = other
 			if other == part {
 				continue
 			}
@@ -377,7 +374,7 @@ func (t *tree) find(name string) (exists, isDir bool, fold string) {
 		return true, true, ""
 	}
 	real := "."
-	folded := false
+	exact := true
 	for part := range strings.SplitSeq(name, "/") {
 		names := t.list(real)
 		dir, ok := names[part]
@@ -393,12 +390,12 @@ func (t *tree) find(name string) (exists, isDir bool, fold string) {
 			}
 			part = slices.Min(candidates)
 			dir = names[part]
-			folded = true
+			exact = false
 		}
 		real = path.Join(real, part)
 		isDir = dir
 	}
-	if folded {
+	if !exact {
 		return false, isDir, real
 	}
 	return true, isDir, ""

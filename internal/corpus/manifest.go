@@ -44,9 +44,9 @@ type ManifestRow struct {
 	Defines string
 	// Exists says that the tree has a file of that very path.
 	Exists bool
-	// PathCell and the others are the cells of the row, nil where the row or
+	// TitleCell and the others are the cells of the row, nil where the row or
 	// the table lacks them.
-	PathCell, TitleCell, SinceCell, StatusCell *parse.Block
+	TitleCell, SinceCell, StatusCell *parse.Block
 }
 
 // NoPhase is what the column Since says of a document that no phase has.
@@ -187,7 +187,7 @@ func (m *Manifest) readDocuments(t *Table, last Since) Since {
 		r := &ManifestRow{
 			Row: row, Path: DocumentPath(t.Text(row, "Path")), Title: t.Text(row, "Title"),
 			SinceText: t.Text(row, "Since"), Status: strings.ToLower(t.Text(row, "Status")),
-			PathCell: t.Cell(row, "Path"), TitleCell: t.Cell(row, "Title"), SinceCell: t.Cell(row, "Since"), StatusCell: t.Cell(row, "Status"),
+			TitleCell: t.Cell(row, "Title"), SinceCell: t.Cell(row, "Since"), StatusCell: t.Cell(row, "Status"),
 		}
 		r.Planned = r.Status == "planned"
 		var dated bool

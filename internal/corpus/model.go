@@ -170,13 +170,11 @@ type PlaceModel struct {
 
 // OriginModel is the place of a reference.
 type OriginModel struct {
-	Path        string `json:"path"`
-	Line        int    `json:"line"`
-	Column      int    `json:"column"`
-	EndLine     int    `json:"endLine"`
-	EndColumn   int    `json:"endColumn"`
-	StartOffset int    `json:"startOffset"`
-	EndOffset   int    `json:"endOffset"`
+	PlaceModel
+	EndLine     int `json:"endLine"`
+	EndColumn   int `json:"endColumn"`
+	StartOffset int `json:"startOffset"`
+	EndOffset   int `json:"endOffset"`
 }
 
 // ReferenceModel is one reference.
@@ -202,11 +200,9 @@ type PatternModel struct {
 
 // PhaseMentionModel is a P-number that is a phase; Text is its sentence.
 type PhaseMentionModel struct {
-	Path   string `json:"path"`
-	Line   int    `json:"line"`
-	Column int    `json:"column"`
-	Phase  string `json:"phase"`
-	Text   string `json:"text"`
+	PlaceModel
+	Phase string `json:"phase"`
+	Text  string `json:"text"`
 }
 
 // Mentioned counts the principle and core mentions of a document, definitions
@@ -242,10 +238,7 @@ func (c *Corpus) modelWithoutLists() *Model {
 	m.AntiPatterns = c.antiPatternModels()
 	m.Registers = c.registerModels()
 	for _, p := range c.Phases {
-		at := p.From.File.Position(p.Span.Start)
-		m.PhaseMentions = append(m.PhaseMentions, PhaseMentionModel{
-			Path: p.From.Path, Line: at.Line, Column: at.Column, Phase: fmt.Sprintf("P%d", p.Number), Text: c.Sentence(p.Mention),
-		})
+		m.PhaseMentions = append(m.PhaseMentions, PhaseMentionModel{placeOf(p.From.File, p.Span), fmt.Sprintf("P%d", p.Number), c.Sentence(p.Mention)})
 	}
 	return m
 }
@@ -328,14 +321,10 @@ func (c *Corpus) documentModel(d *Document) DocumentModel {
 		out.Tables = append(out.Tables, tableModel(d, t))
 	}
 	for _, v := range d.StatedViolations() {
-		vm := ViolationModel{
+		out.Violations = append(out.Violations, ViolationModel{
 			Line: line(v.Row.Span), Text: v.Text, Principles: names(v.Principles), Secondary: names(v.Secondary),
-			Cores: names(v.Cores), Documents: names(v.Documents), IDs: names(v.IDs),
-		}
-		for _, a := range v.AntiPatterns {
-			vm.AntiPatterns = append(vm.AntiPatterns, a.Text)
-		}
-		out.Violations = append(out.Violations, vm)
+			Cores: names(v.Cores), Documents: names(v.Documents), IDs: names(v.IDs), AntiPatterns: referenceTexts(v.AntiPatterns),
+		})
 	}
 	for _, r := range d.Relations {
 		out.Relationships = append(out.Relationships, RelationshipModel{
@@ -349,18 +338,9 @@ func (c *Corpus) documentModel(d *Document) DocumentModel {
 }
 
 func tableModel(d *Document, t *parse.Table) TableModel {
-	out := TableModel{Line: d.File.Line(t.Span.Start), Header: []string{}, Rows: [][]string{}}
-	for _, cell := range t.Header {
-		out.Header = append(out.Header, cell.Prose.Text)
-	}
-	for _, row := range t.Rows {
-		cells := []string{}
-		for _, cell := range row.Cells {
-			cells = append(cells, cell.Prose.Text)
-		}
-		out.Rows = append(out.Rows, cells)
-	}
-	return out
+	text := func(cell *parse.Block) string { return cell.Prose.Text }
+	cells := func(row *parse.Row) []string { return source.Map(row.Cells, text) }
+	return TableModel{Line: d.File.Line(t.Span.Start), Header: source.Map(t.Header, text), Rows: source.Map(t.Rows, cells)}
 }
 
 func coverageModel(d *Document, claim *parse.CoverageClaim) *CoverageModel {
@@ -399,11 +379,7 @@ func jsonValue(v any, depth int) any {
 		}
 		return out
 	case []any:
-		out := make([]any, len(v))
-		for i, e := range v {
-			out[i] = jsonValue(e, depth+1)
-		}
-		return out
+		return source.Map(v, func(e any) any { return jsonValue(e, depth+1) })
 	case float64:
 		if math.IsNaN(v) || math.IsInf(v, 0) { // JSON has no such numbers
 			return fmt.Sprint(v)
@@ -413,9 +389,13 @@ func jsonValue(v any, depth int) any {
 }
 
 func names(mentions []*parse.Mention) []string {
-	out := []string{}
-	for _, m := range mentions {
-		out = append(out, m.Text)
+	return source.Map(mentions, func(m *parse.Mention) string { return m.Text })
+}
+
+func referenceTexts(refs []*Reference) []string {
+	var out []string
+	for _, ref := range refs {
+		out = append(out, ref.Text)
 	}
 	return out
 }
@@ -450,18 +430,18 @@ func referenceModel(ref *Reference) ReferenceModel {
 }
 
 func origin(file *source.File, span source.Span) OriginModel {
-	start, end := file.Position(span.Start), file.Position(span.End)
+	end := file.Position(span.End)
 	return OriginModel{
-		Path: file.Path, Line: start.Line, Column: start.Column, EndLine: end.Line, EndColumn: end.Column,
+		PlaceModel: placeOf(file, span), EndLine: end.Line, EndColumn: end.Column,
 		StartOffset: file.Original(span.Start), EndOffset: file.Original(span.End),
 	}
 }
 
 func places(refs []*Reference) []PlaceModel {
-	out := []PlaceModel{}
-	for _, ref := range refs {
-		at := ref.From.File.Position(ref.Span.Start)
-		out = append(out, PlaceModel{ref.From.Path, at.Line, at.Column})
-	}
-	return out
+	return source.Map(refs, func(ref *Reference) PlaceModel { return placeOf(ref.From.File, ref.Span) })
+}
+
+func placeOf(file *source.File, span source.Span) PlaceModel {
+	at := file.Position(span.Start)
+	return PlaceModel{file.Path, at.Line, at.Column}
 }

@@ -11,12 +11,7 @@ func (c *Corpus) antiPatternModels() []AntiPatternModel {
 	out := []AntiPatternModel{}
 	for _, a := range c.AntiPatterns {
 		m := AntiPatternModel{ID: a.ID, Registered: true, Summary: a.Summary, Uses: places(c.AntiPatternUses(a.ID))}
-		for _, ref := range a.Breaches {
-			m.Breaches = append(m.Breaches, ref.Text)
-		}
-		for _, ref := range a.Compounds {
-			m.Compounds = append(m.Compounds, ref.Text)
-		}
+		m.Breaches, m.Compounds = referenceTexts(a.Breaches), referenceTexts(a.Compounds)
 		if a.Home != nil {
 			m.Document = a.Home.Path
 		}

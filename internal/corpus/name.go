@@ -1,12 +1,15 @@
 package corpus
 
 import (
+	"cmp"
 	"fmt"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // A Named is what a person's name for a part of the corpus means. One of its
@@ -25,7 +28,7 @@ type Named struct {
 // for an unknown name. It returns an error for an ambiguous name, or for a wrong number, title,
 // or id.
 func (c *Corpus) Lookup(name string) (Named, error) {
-	name = strings.Join(strings.Fields(strings.ReplaceAll(name, "`", "")), " ")
+	name = source.OneLine(strings.ReplaceAll(name, "`", ""))
 	name = strings.Trim(strings.TrimPrefix(name, "./"), "/")
 	for _, look := range []func(string) (Named, error){c.lookupPrincipleID, c.lookupCore, c.lookupPrinciple, c.lookupID} {
 		if found, err := look(name); err != nil || found != (Named{}) {
@@ -69,25 +72,18 @@ func NumberedName(name string, letter byte) (before string, number int, after st
 
 func (c *Corpus) lookupCore(name string) (Named, error) {
 	before, number, title, ok := NumberedName(name, 'C')
-	if !ok || before != "" && !c.namesCore(before) || c.Core == nil {
+	if !ok || c.Core == nil || before != "" && !c.namesCore(before) {
 		return Named{}, nil
 	}
 	core := c.CoreByNumber(number)
 	if core == nil {
-		first, last := c.Cores[0].Number, c.Cores[0].Number
-		for _, core := range c.Cores {
-			first, last = min(first, core.Number), max(last, core.Number)
-		}
-		return Named{}, fmt.Errorf("there is no C%d: %s has C%d to C%d", number, c.Core.Path, first, last)
+		return Named{}, fmt.Errorf("there is no C%d: %s has %s", number, c.Core.Path, idRange(c.Core.Cores))
 	}
 	return Named{Core: core}, sameTitle(core.ID(), core.Title, title)
 }
 
 // namesCore reports whether a name is that of the core document or its folder.
 func (c *Corpus) namesCore(name string) bool {
-	if c.Core == nil {
-		return name == "core"
-	}
 	folder := path.Dir(c.Core.Path)
 	return name == c.Core.Path || name == folder || name == path.Base(folder)
 }
@@ -140,15 +136,13 @@ func (d *Domain) extent() string {
 	if len(d.Principles) == 0 {
 		return d.First.Path + " defines no principles"
 	}
-	first, last := d.Principles[0], d.Principles[0]
-	for _, p := range d.Principles {
-		if p.Number < first.Number {
-			first = p
-		} else if p.Number > last.Number {
-			last = p
-		}
-	}
-	return fmt.Sprintf("its principles run from %s to %s", first.ID(), last.ID())
+	return "its principles run from " + idRange(d.First.Principles)
+}
+
+// idRange returns the lowest and the highest id of some definitions, such as "P1 to P9".
+func idRange(defs []*parse.Definition) string {
+	byNumber := func(a, b *parse.Definition) int { return a.Number - b.Number }
+	return slices.MinFunc(defs, byNumber).ID + " to " + slices.MaxFunc(defs, byNumber).ID
 }
 
 // lookupDomain is the domain of a name or folder, in any case. A name that several
@@ -157,11 +151,8 @@ func (d *Domain) extent() string {
 func (c *Corpus) lookupDomain(name, rest string) (*Domain, error) {
 	for _, name := range []string{name, strings.ToLower(name)} {
 		if named := c.DomainsNamed(name); len(named) > 1 {
-			var choices []string
-			for _, d := range named {
-				choices = append(choices, strconv.Quote(d.Path+rest))
-			}
-			return nil, fmt.Errorf("%d domains are named %q: choose %s", len(named), name, strings.Join(choices, " or "))
+			choices := source.Map(named, func(d *Domain) string { return strconv.Quote(d.Path + rest) })
+			return nil, fmt.Errorf("%d domains are named %q: choose %s", len(named), name, source.List(choices, "or"))
 		}
 		if d := c.DomainByName(name); d != nil {
 			return d, nil
@@ -192,17 +183,12 @@ func (c *Corpus) lookupID(name string) (Named, error) {
 // lookupDocument is the document at a path, with or without its ending, from the
 // root or below a folder; of several paths that end so it is an error.
 func (c *Corpus) lookupDocument(name string) (*Document, error) {
-	for _, at := range []string{name, name + ".md"} {
-		if d := c.byPath[at]; d != nil {
-			return d, nil
-		}
+	if d := cmp.Or(c.byPath[name], c.byPath[name+".md"]); d != nil {
+		return d, nil
 	}
-	var found []*Document
-	for _, d := range c.Documents {
-		if strings.HasSuffix(d.Path, "/"+name) || strings.HasSuffix(d.Path, "/"+name+".md") {
-			found = append(found, d)
-		}
-	}
+	found := source.Filter(c.Documents, func(d *Document) bool {
+		return strings.HasSuffix(d.Path, "/"+name) || strings.HasSuffix(d.Path, "/"+name+".md")
+	})
 	switch len(found) {
 	case 0:
 		return nil, nil
@@ -214,10 +200,7 @@ func (c *Corpus) lookupDocument(name string) (*Document, error) {
 
 // Names are the names that the corpus knows, for suggestions.
 func (c *Corpus) Names() []string {
-	var out []string
-	for _, core := range c.Cores {
-		out = append(out, core.ID())
-	}
+	out := source.Map(c.Cores, (*Core).ID)
 	for _, d := range c.Domains {
 		out = append(out, d.Name)
 		for _, p := range d.Principles {

@@ -5,9 +5,11 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"atelier/internal/config"
+	"atelier/internal/source"
 )
 
 // nearestAntiPattern is the registered id within two letters of a slug, and
@@ -54,6 +56,12 @@ func (c *Corpus) suggestPaths(lost []*Reference) {
 	}
 	if c.search == nil {
 		c.search = &pathSearch{c: c, left: guessesOfRun, files: c.tree.byName(), entries: map[string][]string{}, found: map[string]string{}}
+		c.search.documents = slices.Clone(c.tree.documents)
+		if c.Manifest != nil {
+			for _, row := range c.Manifest.Rows {
+				c.search.documents = append(c.search.documents, row.Path)
+			}
+		}
 	}
 	for _, ref := range lost {
 		if _, known := c.search.found[ref.Path]; !known {
@@ -69,11 +77,7 @@ func (c *Corpus) doubtGenerated(lost []*Reference) {
 	if c.Config.AskGit == nil || c.HoldsDomains() || len(lost) == 0 {
 		return
 	}
-	paths := make([]string, len(lost))
-	for i, ref := range lost {
-		paths[i] = ref.Path
-	}
-	ignored := c.Config.AskGit(paths)
+	ignored := c.Config.AskGit(source.Map(lost, func(ref *Reference) string { return ref.Path }))
 	for _, ref := range lost {
 		ref.Unsure = ref.Unsure || ignored[ref.Path]
 	}
@@ -81,11 +85,12 @@ func (c *Corpus) doubtGenerated(lost []*Reference) {
 
 // A pathSearch looks for the paths that were meant.
 type pathSearch struct {
-	c       *Corpus
-	left    guesses
-	found   map[string]string   // earlier results
-	files   map[string][]string // paths by their last part
-	entries map[string][]string // the files of a folder that aren't documents, sorted
+	c         *Corpus
+	left      guesses
+	documents []string            // paths of written and planned documents
+	found     map[string]string   // earlier results
+	files     map[string][]string // paths by their last part
+	entries   map[string][]string // what is in a folder and is no document, sorted
 }
 
 // near is the path within a number of edits of a name among candidates, and the
@@ -120,7 +125,7 @@ func (s *pathSearch) nearest(name string) string {
 	}
 	best := ""
 	if isDocument(document) {
-		best, bound = s.near(document, s.documents(), bound)
+		best, bound = s.near(document, s.documents, bound)
 	}
 	if file, _ := s.near(name, s.inFolder(path.Dir(name)), bound); file != "" {
 		best = file
@@ -130,22 +135,6 @@ func (s *pathSearch) nearest(name string) string {
 		return same[0]
 	}
 	return best
-}
-
-// documents are the paths of documents, written and planned.
-func (s *pathSearch) documents() []string {
-	const all = "" // no folder has this name
-	if s.entries[all] == nil {
-		for _, d := range s.c.whole.Documents {
-			s.entries[all] = append(s.entries[all], d.Path)
-		}
-		if s.c.Manifest != nil {
-			for _, row := range s.c.Manifest.Rows {
-				s.entries[all] = append(s.entries[all], row.Path)
-			}
-		}
-	}
-	return s.entries[all]
 }
 
 // inFolder are the paths in a folder that are no documents.
@@ -167,13 +156,5 @@ func (s *pathSearch) inFolder(dir string) []string {
 // Names that differ in a number, such as "aip-121" and "aip-123", name different
 // things, however near they are.
 func SameNumbers(a, b string) bool {
-	digits := func(s string) string {
-		return strings.Map(func(r rune) rune {
-			if r >= '0' && r <= '9' {
-				return r
-			}
-			return -1
-		}, s)
-	}
-	return digits(a) == digits(b)
+	return keepLower(a, unicode.IsDigit) == keepLower(b, unicode.IsDigit)
 }

@@ -49,9 +49,14 @@ func inFolder(name, dir string) bool {
 // SlugDomain is the name of the domain at the head of an anti-pattern id, one
 // that exists or that the manifest lists, the longest first; "" where there is
 func (c *Corpus) SlugDomain(id string) string {
+	return slugPrefix(id, func(name string) bool { return c.domainName[name] != nil || c.Manifest.listsDomain(name) })
+}
+
+// slugPrefix returns the longest known name that comes before a hyphen in id, or "".
+func slugPrefix(id string, known func(name string) bool) string {
 	for end := strings.LastIndexByte(id, '-'); end > 0; end = strings.LastIndexByte(id[:end], '-') {
-		if name := id[:end]; c.domainName[name] != nil || c.Manifest.listsDomain(name) {
-			return name
+		if known(id[:end]) {
+			return id[:end]
 		}
 	}
 	return ""

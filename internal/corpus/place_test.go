@@ -82,7 +82,7 @@ func TestManifestCells(t *testing.T) {
 	if old.StatusCell == nil || old.StatusCell.Prose.Text != "complete" || old.SinceCell.Prose.Text != "v0.1 P1" {
 		t.Errorf("the cells of a whole row are not its cells")
 	}
-	if gone.PathCell == nil || gone.SinceCell != nil || gone.StatusCell != nil {
+	if gone.TitleCell == nil || gone.SinceCell != nil || gone.StatusCell != nil {
 		t.Errorf("a row that lacks cells has cells that it lacks")
 	}
 }

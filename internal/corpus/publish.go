@@ -43,7 +43,7 @@ func unread(cfg *config.Config, name string) string {
 		return "it is hidden or in a hidden folder"
 	}
 	for dir := path.Dir(name); dir != "." && dir != "/"; dir = path.Dir(dir) {
-		if skipped(cfg, dir, path.Base(dir)) {
+		if Skips(cfg, dir) {
 			return fmt.Sprintf("atelier skips folders named “%s”", path.Base(dir))
 		}
 	}
@@ -167,11 +167,4 @@ func runs(value string) bool {
 	return strings.Contains(value, "javascript:") || strings.Contains(value, "vbscript:") || strings.Contains(value, "data:text/html")
 }
 
-func squeezed(value string) string {
-	return strings.Map(func(r rune) rune {
-		if r <= ' ' {
-			return -1
-		}
-		return r
-	}, strings.ToLower(value))
-}
+func squeezed(value string) string { return keepLower(value, func(r rune) bool { return r > ' ' }) }

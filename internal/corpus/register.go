@@ -35,7 +35,7 @@ func (c *Corpus) readRegisters() {
 func (c *Corpus) readRegister(t *Table, kind RegisterKind) {
 	r := &Register{Kind: kind, Document: t.Document, Table: t}
 	for _, row := range t.Rows {
-		if len(row.Cells) == 0 || len(row.Cells[0].Mentions) == 0 {
+		if len(row.Cells[0].Mentions) == 0 {
 			continue
 		}
 		m := row.Cells[0].Mentions[0]
@@ -65,15 +65,12 @@ func (c *Corpus) readRegister(t *Table, kind RegisterKind) {
 
 func (c *Corpus) readAntiPatterns(t *Table) {
 	for _, row := range t.Rows {
-		if len(row.Cells) == 0 {
-			continue
-		}
 		id := row.Cells[0].Prose
 		a := &AntiPattern{
 			ID: strings.TrimSpace(id.Text), Span: id.Span(0, len(id.Text)), Document: t.Document, Table: t, Row: row,
 			Summary: t.Text(row, "Summary"),
 		}
-		a.Domain = c.slugDomain(a.ID)
+		a.Domain = c.domainName[slugPrefix(a.ID, func(name string) bool { return c.domainName[name] != nil })]
 		c.AntiPatterns = append(c.AntiPatterns, a)
 		// Any other text is a finding, and would end up in addresses and ids of the site.
 		if c.antiByID[a.ID] == nil && parse.IsSlug(a.ID) {
@@ -83,16 +80,6 @@ func (c *Corpus) readAntiPatterns(t *Table) {
 			}
 		}
 	}
-}
-
-// slugDomain is the domain of an anti-pattern id, the longest name first.
-func (c *Corpus) slugDomain(id string) *Domain {
-	for end := strings.LastIndexByte(id, '-'); end > 0; end = strings.LastIndexByte(id[:end], '-') {
-		if d := c.domainName[id[:end]]; d != nil {
-			return d
-		}
-	}
-	return nil
 }
 
 // linkAntiPatterns reads, from resolved references, what each anti-pattern

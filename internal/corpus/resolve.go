@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
@@ -15,12 +14,7 @@ import (
 // nameDomains learns the domains that exist only in path references or in the
 // manifest, so that "edge/iot.md" in prose is recognised before edge is written.
 func (c *Corpus) nameDomains(paths []string) {
-	collections := []string{}
-	for _, glob := range c.Config.Collections {
-		if root := collectionRoot(glob); root != "." {
-			collections = append(collections, root)
-		}
-	}
+	collections := source.Filter(source.Map(c.Config.Collections, collectionRoot), func(root string) bool { return root != "." })
 	learn := func(name string) {
 		for _, root := range collections {
 			rest, ok := strings.CutPrefix(name, root+"/")
@@ -246,38 +240,11 @@ func (r *resolver) mention(m *parse.Mention) *Reference {
 	return nil
 }
 
-// An exception is a text of the configuration that isn't a citation. If its first letter is
-// followed by a number and more text, it applies only to that number.
-type exception struct {
-	text   string
-	number int // -1 where it may be one of any
-}
-
-func exceptions(texts []string) []exception {
-	var out []exception
-	for _, text := range texts {
-		e := exception{text, -1}
-		if text != "" {
-			digits := text[1:]
-			rest := strings.TrimLeft(digits, "0123456789")
-			if n, err := strconv.Atoi(strings.TrimSuffix(digits, rest)); err == nil && rest != "" {
-				e.number = n
-			}
-		}
-		out = append(out, e)
-	}
-	return out
-}
-
 // notCitation reports whether the configuration says that the text at a number
 // is none.
 func (r *resolver) notCitation(m *parse.Mention) bool {
-	for _, e := range r.c.exceptions {
-		if (e.number < 0 || e.number == m.Number || m.Kind == parse.IDMention) && strings.HasPrefix(m.Block.Prose.Text[m.Start:], e.text) {
-			return true
-		}
-	}
-	return false
+	text := m.Block.Prose.Text[m.Start:]
+	return slices.ContainsFunc(r.c.Config.NotCitations, func(exception string) bool { return strings.HasPrefix(text, exception) })
 }
 
 // strict reports whether a number is certainly a citation. It must be followed by a title, or
@@ -426,7 +393,7 @@ func (r *resolver) slug(m *parse.Mention) *Reference {
 		return ref
 	}
 	renamed := r.c.withOtherDomain(m.Text)
-	if renamed == "" && !r.slugNamesDomain(m.Text) {
+	if renamed == "" && slugPrefix(m.Text, func(name string) bool { return r.c.folder(name) != "" }) == "" {
 		return nil
 	}
 	spoken := calledAntiPattern(m)
@@ -443,13 +410,4 @@ func (r *resolver) slug(m *parse.Mention) *Reference {
 	}
 	ref.Status, ref.Fault, ref.Suggestion = Dangling, NoTarget, cmp.Or(near, renamed)
 	return ref
-}
-
-func (r *resolver) slugNamesDomain(slug string) bool {
-	for end := strings.LastIndexByte(slug, '-'); end > 0; end = strings.LastIndexByte(slug[:end], '-') {
-		if r.c.folder(slug[:end]) != "" {
-			return true
-		}
-	}
-	return false
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"atelier/internal/parse"
@@ -35,7 +34,7 @@ func IDs(m *parse.Mention) []string {
 
 // id resolves a register id, or every id of a range.
 func (r *resolver) id(m *parse.Mention) *Reference {
-	if kind, ok := r.c.prefixes[m.Prefix]; !ok && !defaultPrefixes[m.Prefix] || kind == antiPatterns || r.notCitation(m) || r.tooShort(m) {
+	if !r.c.Defines(m.Prefix) && !defaultPrefixes[m.Prefix] || r.notCitation(m) || r.tooShort(m) {
 		return nil
 	}
 	return r.registered(m)
@@ -66,7 +65,10 @@ func (r *resolver) registered(m *parse.Mention) *Reference {
 		ref.Status, ref.Fault = Dangling, NoTarget
 	}
 	if len(ids) == 1 && ref.Status == Dangling {
-		ref.Suggestion = r.nearestID(m)
+		if _, known := r.nearest[m.Text]; !known {
+			r.nearest[m.Text] = c.nearestID(m)
+		}
+		ref.Suggestion = r.nearest[m.Text]
 	}
 	return ref
 }
@@ -81,7 +83,8 @@ func (r *resolver) readRequirements() {
 	}
 	at := key.End
 	var mentions []*parse.Mention
-	for _, text := range listed(d.Front.Values["requirements"]) {
+	for text := range strings.SplitSeq(strings.Join(yamlStrings(d.Front.Values["requirements"]), ","), ",") {
+		text = strings.TrimSpace(text)
 		i := strings.Index(d.File.Text[at:d.Front.Span.End], text)
 		m := parse.ID(text)
 		if m == nil || i < 0 {
@@ -89,7 +92,6 @@ func (r *resolver) readRequirements() {
 		}
 		m.Span = source.Span{Start: at + i, End: at + i + len(text)}
 		at = m.Span.End
-		m.Text = text
 		mentions = append(mentions, m)
 	}
 	parse.BoundRanges(d.File.Text, mentions)
@@ -100,41 +102,10 @@ func (r *resolver) readRequirements() {
 	}
 }
 
-// listed are the items of a YAML list, or of a text with commas.
-func listed(value any) []string {
-	var out []string
-	switch value := value.(type) {
-	case []any:
-		for _, item := range value {
-			if text, ok := item.(string); ok {
-				out = append(out, strings.TrimSpace(text))
-			}
-		}
-	case string:
-		for item := range strings.SplitSeq(value, ",") {
-			out = append(out, strings.TrimSpace(item))
-		}
-	}
-	return out
-}
-
-// nearestID is the registered id that a mention of an unknown one most likely meant, or "". It
-// prefers the same number with different padding, then the closest number that differs in one
-// digit.
-func (c *Corpus) nearestID(m *parse.Mention) string { return c.searchID(m, EditDistance) }
-
-// nearestID is the same while guesses are left; an id that is gone is often named
-// in many places.
-func (r *resolver) nearestID(m *parse.Mention) string {
-	near, ok := r.nearest[m.Text]
-	if !ok {
-		near = r.c.searchID(m, r.guesses.distance)
-		r.nearest[m.Text] = near
-	}
-	return near
-}
-
-func (c *Corpus) searchID(m *parse.Mention, distance func(a, b string, bound int) int) string {
+// nearestID is the registered id that a mention of an unknown one most likely
+// meant, or "": the same number written with other zeros, else one that is one
+// digit off, of several the nearest in number.
+func (c *Corpus) nearestID(m *parse.Mention) string {
 	best, bestEdits, bestNumbers := "", 2, 0
 	for _, e := range c.withPrefix(m.Prefix) {
 		if e.Mention.RangeEnd > 0 {
@@ -224,15 +195,6 @@ func JoinIDs(ids []string) string {
 }
 
 func follows(a, b string) bool {
-	number := func(id string) (string, int) {
-		i := strings.LastIndexByte(id, '-')
-		n, err := strconv.Atoi(id[i+1:])
-		if err != nil {
-			return id, -1
-		}
-		return id[:i+1], n
-	}
-	prefixA, x := number(a)
-	prefixB, y := number(b)
-	return prefixA == prefixB && x >= 0 && y == x+1
+	x, y := parse.ID(a), parse.ID(b)
+	return x != nil && y != nil && x.Prefix == y.Prefix && y.Number == x.Number+1
 }

@@ -32,9 +32,6 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 	case l.Kind == parse.AutoLink, external(destination):
 		r.webLink(ref, l)
 		return ref
-	case destination == "":
-		ref.Status, ref.Target, ref.Path = Resolved, r.d, r.d.Path
-		return ref
 	case placeholder(destination):
 		ref.Status = External
 		return ref
@@ -120,10 +117,13 @@ func (r *resolver) isControl(l *parse.Link) bool {
 func pathOf(destination string) string {
 	name, _, _ := strings.Cut(destination, "#")
 	name, _, _ = strings.Cut(name, "?")
-	if decoded, err := url.PathUnescape(name); err == nil {
-		return decoded
-	}
-	return name
+	return decoded(name)
+}
+
+// decoded resolves percent-encoding. Text with an invalid escape stays unchanged.
+func decoded(text string) string {
+	out, _ := url.PathUnescape(text)
+	return cmp.Or(out, text)
 }
 
 // fileExists reports whether a link to a destination would find a file or folder.
@@ -185,18 +185,13 @@ func (r *resolver) linkTarget(ref *Reference, full string) {
 // fragment resolves "#…" in the target: a heading's anchor, an id of raw HTML,
 // the short anchor of a principle or core, a line of a file.
 func (r *resolver) fragment(ref *Reference, fragment string) {
-	if decoded, err := url.PathUnescape(fragment); err == nil {
-		fragment = decoded
-	}
+	fragment = decoded(fragment)
 	ref.Anchor = fragment
 	if ref.Target == nil || fragment == "" || strings.EqualFold(fragment, "top") || lineAnchor(fragment) {
 		return
 	}
 	r.c.see(ref.Target)
-	if _, ok := ref.Target.Anchors.Lookup(fragment); ok {
-		return
-	}
-	if r.shortAnchor(ref, fragment) {
+	if _, ok := ref.Target.Anchors.Lookup(fragment); ok || r.shortAnchor(ref, fragment) {
 		return
 	}
 	if id := ref.Target.Anchors.Fold(fragment); id != "" {
@@ -249,23 +244,12 @@ func (r *resolver) shortAnchor(ref *Reference, fragment string) bool {
 	if e := r.c.idByName[strings.ToUpper(fragment)]; e != nil && e.Register.Document == ref.Target && strings.ToLower(e.ID) == fragment {
 		return true
 	}
-	if a := r.c.antiByID[fragment]; a != nil && a.Document == ref.Target {
-		return true
-	}
-	return false
+	a := r.c.antiByID[fragment]
+	return a != nil && a.Document == ref.Target
 }
 
 func lineAnchor(fragment string) bool {
-	rest, ok := strings.CutPrefix(fragment, "L")
-	if !ok || rest == "" {
-		return false
-	}
-	for _, r := range rest {
-		if (r < '0' || r > '9') && r != '-' && r != 'L' {
-			return false
-		}
-	}
-	return true
+	return len(fragment) > 1 && fragment[0] == 'L' && strings.Trim(fragment, "L-0123456789") == ""
 }
 
 // external reports whether a destination has a scheme or a host of its own.

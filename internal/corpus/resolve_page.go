@@ -10,8 +10,7 @@ import (
 // page resolves a link that names no file as the address of a page. The address is relative to
 // the folder of the document, or to the address of its own page: "a/b/" for "a/b.md".
 func (r *resolver) page(ref *Reference, name string) bool {
-	if d := r.c.pageAt(r.fullPath(name)); d != nil && !isDocument(name) {
-		r.toPage(ref, d)
+	if !isDocument(name) && r.toPage(ref, r.fullPath(name)) {
 		return true
 	}
 	if r.c.HoldsDomains() || strings.HasPrefix(name, "/") {
@@ -22,15 +21,15 @@ func (r *resolver) page(ref *Reference, name string) bool {
 		*ref = found
 		return true
 	}
-	d := r.c.pageAt(full)
-	if d != nil && !isDocument(name) {
-		r.toPage(ref, d)
-	}
-	return d != nil && !isDocument(name)
+	return !isDocument(name) && r.toPage(ref, full)
 }
 
-func (r *resolver) toPage(ref *Reference, d *Document) {
-	*ref = Reference{Status: Resolved, Target: d, Path: d.Path, Domain: d.Domain, Page: true}
+func (r *resolver) toPage(ref *Reference, address string) bool {
+	d := r.c.pageAt(address)
+	if d != nil {
+		*ref = Reference{Status: Resolved, Target: d, Path: d.Path, Domain: d.Domain, Page: true}
+	}
+	return d != nil
 }
 
 // isOtherPage reports whether the site of a tree may have another page at an address than

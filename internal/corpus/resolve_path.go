@@ -18,10 +18,7 @@ func (r *resolver) path(m *parse.Mention) *Reference {
 	if !certain && !r.c.folders[root] || strings.Contains(m.Path, "/...") || strings.Contains(m.Path, "/…") {
 		return nil
 	}
-	ref := &Reference{Kind: ToDocument}
-	if m.Fragment != "" {
-		ref.Anchor = m.Fragment
-	}
+	ref := &Reference{Kind: ToDocument, Anchor: m.Fragment}
 	r.lookUp(ref, m.Path)
 	if !certain && ref.Status != Resolved || ref.Fault == NoTarget && r.otherFolder(m) {
 		return nil
@@ -47,11 +44,8 @@ func (r *resolver) lookUp(ref *Reference, name string) {
 		return
 	}
 	candidates := []string{clean}
-	if !strings.HasSuffix(clean, ".md") {
+	if !strings.HasSuffix(clean, ".md") && !strings.HasSuffix(name, "/") {
 		candidates = []string{clean + ".md", clean}
-	}
-	if strings.HasSuffix(name, "/") {
-		candidates = []string{clean}
 	}
 	if d := r.c.domainPath[clean]; d != nil {
 		ref.Kind, ref.Domain = ToDomain, d
@@ -60,10 +54,7 @@ func (r *resolver) lookUp(ref *Reference, name string) {
 	}
 	for _, candidate := range candidates {
 		if d := r.c.Document(candidate); d != nil {
-			ref.Target, ref.Path, ref.Status = d, d.Path, Resolved
-			if d.Domain != nil {
-				ref.Domain = d.Domain
-			}
+			ref.Target, ref.Path, ref.Status, ref.Domain = d, d.Path, Resolved, d.Domain
 			return
 		}
 	}
@@ -216,8 +207,7 @@ func (r *resolver) bare(m *parse.Mention) *Reference {
 		}
 		name = dir + "/" + rest
 	}
-	ref := &Reference{Kind: ToDocument}
-	ref.Bare = true
+	ref := &Reference{Kind: ToDocument, Bare: true}
 	r.lookUp(ref, name)
 	ref.Fault = NoFault
 	return ref
@@ -229,16 +219,11 @@ func (r *resolver) barePattern(m *parse.Mention) *Reference {
 	if dir == "" {
 		return nil
 	}
-	ref := &Reference{Kind: ToPattern, Status: Dangling}
-	ref.Bare, ref.Path = true, path.Join(dir, "patterns.md")
+	ref := &Reference{Kind: ToPattern, Status: Dangling, Bare: true, Path: path.Join(dir, "patterns.md")}
 	if r.c.Manifest.Plans(ref.Path) {
 		ref.Status = Planned
 	}
-	domain := r.domainNamed(m.Domain)
-	if domain == nil {
-		return ref
-	}
-	if r.pattern(ref, domain.Documents, m.Number) {
+	if domain := r.domainNamed(m.Domain); domain != nil && r.pattern(ref, domain.Documents, m.Number) {
 		ref.Status, ref.Domain = Resolved, domain
 	}
 	return ref

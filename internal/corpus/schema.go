@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
 // A Schema describes a kind of table. A table has the schema whose first column has the name of
@@ -251,15 +252,7 @@ func (d *Document) readTables() {
 
 // NearName reports whether a text is a typo of a name. Only letters count.
 func NearName(text, name string) bool {
-	letters := func(text string) string {
-		return strings.Map(func(r rune) rune {
-			if !unicode.IsLetter(r) {
-				return -1
-			}
-			return unicode.ToLower(r)
-		}, text)
-	}
-	text, name = letters(text), letters(name)
+	text, name = keepLower(text, unicode.IsLetter), keepLower(name, unicode.IsLetter)
 	most := min(2, len(name)/4)
 	return text != "" && EditDistance(text, name, most) <= most
 }
@@ -285,13 +278,7 @@ func newTable(d *Document, t *parse.Table, s *Schema) *Table {
 
 // TablesOf are the tables of a document that have the schema of that name.
 func (d *Document) TablesOf(schema string) []*Table {
-	var out []*Table
-	for _, t := range d.SchemaTables {
-		if t.Schema.Name == schema {
-			out = append(out, t)
-		}
-	}
-	return out
+	return source.Filter(d.SchemaTables, func(t *Table) bool { return t.Schema.Name == schema })
 }
 
 // Column is the place of a column of the schema in the table, or -1.

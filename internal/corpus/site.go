@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"regexp"
@@ -70,16 +71,7 @@ func (c *Corpus) namesInTree() letterSet {
 func frontValues(d *Document) []string {
 	var out []string
 	for _, value := range d.Front.Values {
-		switch value := value.(type) {
-		case string:
-			out = append(out, value)
-		case []any:
-			for _, element := range value {
-				if text, ok := element.(string); ok {
-					out = append(out, text)
-				}
-			}
-		}
+		out = append(out, yamlStrings(value)...)
 	}
 	slices.Sort(out) // maps have no order
 	return out
@@ -176,12 +168,7 @@ func (c *Corpus) pageAt(address string) *Document {
 	if path.Base(name) == "index" {
 		name = path.Dir(name)
 	}
-	for _, candidate := range []string{name + ".md", path.Join(name, "README.md"), path.Join(name, "index.md"), path.Join(name, "_index.md")} {
-		if d := c.byPath[candidate]; d != nil {
-			return d
-		}
-	}
-	return nil
+	return cmp.Or(c.byPath[name+".md"], c.indexOf(name))
 }
 
 // unreadSources are the sources of pages that are no documents here, each parsed once.

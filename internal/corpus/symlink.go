@@ -76,7 +76,7 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 	for _, name := range t.linked {
 		real, fault := t.real(name)
 		exists, folder, _ := t.find(real)
-		at, found := slices.BinarySearch(t.documents, real)
+		_, found := slices.BinarySearch(t.documents, real)
 		message, hint := "", "replace the link with the file itself"
 		switch {
 		case isDocument(name) && config.Match(globs, name):
@@ -98,11 +98,10 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 			continue
 		case fault == Outside && (path.Ext(name) != "" || !config.Match(cfg.Collections, cfg.PrinciplesOf(name))):
 			continue // probably a link to a file: a domain is named like a folder
-		case fault == NoFault && (!exists || !folder || t.reads(at, real)):
+		case fault == NoFault && (!exists || !folder || t.reads(real)):
 			continue
 		default:
-			message, hint = "this is a symbolic link to a folder, so its documents are skipped", "replace the link with the folder itself"
-			t.problems = append(t.problems, parse.Unreadable(name, "source/unreadable", message, hint).Problems...)
+			t.problem(name, "this is a symbolic link to a folder, so its documents are skipped", "replace the link with the folder itself")
 		}
 	}
 	t.documents = append(t.documents, missing...)
@@ -111,14 +110,7 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 
 // reads reports whether a document is read from a folder, whose place among the
 // documents is at.
-func (t *tree) reads(at int, folder string) bool {
-	for _, name := range t.documents[at:] {
-		if strings.HasPrefix(name, folder+"/") {
-			return true
-		}
-		if !strings.HasPrefix(name, folder) { // "a-b/x.md" comes between "a" and "a/x.md"
-			return false
-		}
-	}
-	return false
+func (t *tree) reads(folder string) bool {
+	at, _ := slices.BinarySearch(t.documents, folder+"/")
+	return at < len(t.documents) && inFolder(t.documents[at], folder)
 }

@@ -30,10 +30,7 @@ func (d *Document) TextIn(within source.Span, without ...Role) string {
 		}
 	}
 	slices.SortStableFunc(parts, func(a, b part) int { return cmp.Compare(a.at, b.at) })
-	texts := make([]string, len(parts))
-	for i, p := range parts {
-		texts[i] = p.text
-	}
+	texts := source.Map(parts, func(p part) string { return p.text })
 	return source.OneLine(strings.Join(texts, " "))
 }
 

@@ -196,11 +196,8 @@ func nearPrefix(text, title string, whole bool) int {
 	bestLength, bestDistance := 0, bound+1
 	end := 0
 	for n := 1; n <= words+1 && end < len(text); n++ {
-		next := strings.IndexByte(text[end:], ' ')
-		stop := len(text)
-		if next >= 0 {
-			stop = end + next
-		}
+		word, _, _ := strings.Cut(text[end:], " ")
+		stop := end + len(word)
 		if n >= words-1 {
 			candidate := strings.TrimRight(text[:stop], ".,;:)")
 			if d := EditDistance(candidate, title, bound); d > 0 && d < bestDistance {

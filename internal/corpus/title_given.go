@@ -144,11 +144,8 @@ func TitleAfter(m *parse.Mention, known func(text string) bool) *Claim {
 	const words = 16
 	best := ""
 	for end, n := 0, 0; end < len(text) && n < words; n++ {
-		if next := strings.IndexByte(text[end+1:], ' '); next >= 0 {
-			end += 1 + next
-		} else {
-			end = len(text)
-		}
+		word, _, _ := strings.Cut(text[end+1:], " ")
+		end += 1 + len(word)
 		candidate := strings.TrimRight(text[:end], ".,;:!?)")
 		if known(candidate) && (!whole || endsTitle(text[len(candidate):])) {
 			best = candidate

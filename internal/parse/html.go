@@ -1,6 +1,7 @@
 package parse
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -65,33 +66,25 @@ func (d *Document) HTML(n ast.Node) []HTMLPiece {
 	return d.html[Place(n)]
 }
 
-func names(list string) map[string]bool {
-	out := map[string]bool{}
-	for name := range strings.FieldsSeq(list) {
-		out[name] = true
-	}
-	return out
-}
-
 var (
-	voidTags = names(`area base br col embed hr img input link meta param source track wbr`)
+	voidTags = source.WordSet(`area base br col embed hr img input link meta param source track wbr`)
 	// phrasingTags and blockTags are shown if they have an end tag.
-	phrasingTags = names(`b cite code del dfn em i ins kbd mark q rp rt ruby s samp small strike strong
+	phrasingTags = source.WordSet(`b cite code del dfn em i ins kbd mark q rp rt ruby s samp small strike strong
 		sub sup tt u var`)
-	blockTags = names(`blockquote caption center dd details div dl dt h1 h2 h3 h4 h5 h6 li ol p pre summary table
+	blockTags = source.WordSet(`blockquote caption center dd details div dl dt h1 h2 h3 h4 h5 h6 li ol p pre summary table
 		tbody td tfoot th thead tr ul`)
-	plainTags = names(`a abbr acronym address article aside base bdi bdo big body col colgroup data fieldset figcaption figure
+	plainTags = source.WordSet(`a abbr acronym address article aside base bdi bdo big body col colgroup data fieldset figcaption figure
 		font footer head header hgroup html label legend link main meta nav nobr picture search section source span
 		time title`)
-	removedTags = names(`applet area audio button canvas datalist dialog embed form frame frameset iframe input
+	removedTags = source.WordSet(`applet area audio button canvas datalist dialog embed form frame frameset iframe input
 		map marquee math menu meter noembed noframes noscript object optgroup option output param progress script select slot style svg template textarea track video`)
 	// optionalEnds are the tags that the next such tag ends, or the end of what is around them.
-	optionalEnds = names(`dd dt li p tbody td tfoot th thead tr`)
+	optionalEnds = source.WordSet(`dd dt li p tbody td tfoot th thead tr`)
 	// parents are the elements that a tag needs around it.
-	parents = map[string]map[string]bool{
-		"summary": names("details"), "li": names("ol ul"), "dt": names("dl"), "dd": names("dl"), "caption": names("table"),
-		"thead": names("table"), "tbody": names("table"), "tfoot": names("table"), "tr": names("table thead tbody tfoot"),
-		"td": names("tr"), "th": names("tr"),
+	parents = map[string][]string{
+		"summary": {"details"}, "li": {"ol", "ul"}, "dt": {"dl"}, "dd": {"dl"}, "caption": {"table"},
+		"thead": {"table"}, "tbody": {"table"}, "tfoot": {"table"}, "tr": {"table", "thead", "tbody", "tfoot"},
+		"td": {"tr"}, "th": {"tr"},
 	}
 )
 
@@ -101,7 +94,7 @@ func (t *RawHTML) IsBlock() bool {
 	return blockTags[t.Tag] || t.Tag == "br" || t.Tag == "hr" || plainTags[t.Tag] && !inlinePlain[t.Tag] || t.Tag == "option"
 }
 
-var inlinePlain = names(`a abbr acronym bdi bdo big data font label nobr picture source span time`)
+var inlinePlain = source.WordSet(`a abbr acronym bdi bdo big data font label nobr picture source span time`)
 
 // EndsBefore reports whether an element ends if a tag follows in it, although it
 // has no end tag there.
@@ -282,7 +275,7 @@ func pairTags(tags []*RawHTML) {
 	}
 	leave(0)
 	for _, t := range tags { // the elements around a tag come before it
-		if around := parents[t.Tag]; around != nil && t.Fate == Shown && !t.Closing && (t.parent == nil || t.parent.Fate != Shown || !around[t.parent.Tag]) {
+		if around := parents[t.Tag]; around != nil && t.Fate == Shown && !t.Closing && (t.parent == nil || t.parent.Fate != Shown || !slices.Contains(around, t.parent.Tag)) {
 			t.Fate = Plain
 		}
 		if t.End != nil {

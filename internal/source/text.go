@@ -60,3 +60,12 @@ func Filter[T any](items []T, keep func(T) bool) []T {
 	}
 	return out
 }
+
+// WordSet returns the set of the space-separated words in a list.
+func WordSet(list string) map[string]bool {
+	set := map[string]bool{}
+	for word := range strings.FieldsSeq(list) {
+		set[word] = true
+	}
+	return set
+}
