@@ -4,6 +4,10 @@ import (
 	"context"
 	"testing"
 
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/text"
+
 	"atelier/internal/config"
 	"atelier/internal/corpustest"
 	"atelier/internal/parse"
@@ -14,9 +18,10 @@ import (
 func BenchmarkGoldmark(b *testing.B) {
 	docs := corpustest.Generate(corpustest.Size)
 	b.SetBytes(corpustest.Bytes(docs))
+	markdown := goldmark.New(goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.TaskList, extension.Footnote))
 	for b.Loop() {
 		for _, content := range docs {
-			parse.Markdown(content)
+			markdown.Parser().Parse(text.NewReader(content))
 		}
 	}
 }

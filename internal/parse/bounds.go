@@ -27,33 +27,25 @@ func tooDeep(text string) (at source.Span, rule, message string) {
 	unclosed := 0 // destinations opened in this paragraph and not closed
 	headings := 0
 	var lists nesting
-	for start := 0; start < len(text); {
-		end := strings.IndexByte(text[start:], '\n')
-		if end < 0 {
-			end = len(text)
-		} else {
-			end += start
-		}
-		line := text[start:end]
+	next := 0
+	for line := range strings.SplitSeq(text, "\n") {
+		at = source.Span{Start: next, End: next + 1}
+		next += len(line) + 1
 		if len(line) > maxLine {
-			return source.Span{Start: start, End: start + 1}, "source/too-large",
-				fmt.Sprintf("this line is %d bytes long; the limit is %d", len(line), maxLine)
+			return at, "source/too-large", fmt.Sprintf("this line is %d bytes long; the limit is %d", len(line), maxLine)
 		}
 		if depth, indent := containers(line); max(depth, lists.add(line)) > maxDepth || indent > maxIndent {
-			return source.Span{Start: start, End: start + 1}, "source/too-deep",
-				fmt.Sprintf("quotes and lists are nested more than %d levels deep", maxDepth)
+			return at, "source/too-deep", fmt.Sprintf("quotes and lists are nested more than %d levels deep", maxDepth)
 		}
 		if mayBeHeading(line) {
 			if headings++; headings > maxHeadings {
-				return source.Span{Start: start, End: start + 1}, "source/too-large",
-					fmt.Sprintf("the document has more than %d headings", maxHeadings)
+				return at, "source/too-large", fmt.Sprintf("the document has more than %d headings", maxHeadings)
 			}
 		}
 		if unindented(line) == "" {
 			open, unclosed = 0, 0
 		}
 		if strings.IndexByte(line, '[') < 0 && strings.IndexByte(line, ']') < 0 {
-			start = end + 1
 			continue
 		}
 		lastClose := strings.LastIndexByte(line, ')')
@@ -73,10 +65,8 @@ func tooDeep(text string) (at source.Span, rule, message string) {
 			}
 		}
 		if open > maxBrackets || unclosed > maxBrackets {
-			return source.Span{Start: start, End: start + 1}, "source/too-deep",
-				fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets)
+			return at, "source/too-deep", fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets)
 		}
-		start = end + 1
 	}
 	return source.Span{}, "", ""
 }
@@ -119,10 +109,7 @@ func (n *nesting) add(line string) int {
 func listMarks(line string, at int) int {
 	n := 0
 	for at < len(line) {
-		end := at
-		for end < len(line) && line[end] >= '0' && line[end] <= '9' {
-			end++
-		}
+		end, _ := digits(line, at, len(line))
 		if end >= len(line) || !strings.ContainsRune("-*+", rune(line[end])) && (end == at || line[end] != '.' && line[end] != ')') {
 			break
 		}
@@ -154,11 +141,8 @@ func containers(line string) (depth, indent int) {
 			depth++
 			indent = i
 			i++
-		case c >= '0' && c <= '9':
-			j := i
-			for j < len(line) && line[j] >= '0' && line[j] <= '9' && j-i < 10 {
-				j++
-			}
+		case isDigit(c):
+			j, _ := digits(line, i, min(len(line), i+10))
 			if j >= len(line) || line[j] != '.' && line[j] != ')' {
 				return depth, indent
 			}

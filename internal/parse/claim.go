@@ -12,17 +12,7 @@ var numberWords = map[string]int{
 	"one": 1, "two": 2, "three": 3, "four": 4, "five": 5, "six": 6, "seven": 7, "eight": 8, "nine": 9, "ten": 10,
 }
 
-// readClaims finds claims that can be counted: "touching 7 of 8 core principles
-// (C1, C2, …)".
-func (d *Document) readClaims() {
-	for _, b := range d.Blocks {
-		if b.Generated {
-			continue
-		}
-		d.coverageClaims(b)
-	}
-}
-
+// coverageClaims finds claims such as "touching 7 of 8 core principles (C1, C2, …)".
 func (d *Document) coverageClaims(b *Block) {
 	if !strings.Contains(b.Prose.Text, "principles") { // faster than a search that starts with a space
 		return
@@ -73,11 +63,7 @@ func (c *CoverageClaim) readList(b *Block, start, stop int) {
 			return
 		}
 	}
-	for _, m := range b.within(start, stop) {
-		if m.Kind == CoreMention {
-			c.Touched = append(c.Touched, m)
-		}
-	}
+	c.Touched = ofKind(b.within(start, stop), CoreMention)
 	if len(c.Touched) > 0 {
 		c.ListSpan = b.Prose.Span(start, stop)
 	}

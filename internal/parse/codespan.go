@@ -1,9 +1,12 @@
 package parse
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/yuin/goldmark/util"
 )
 
 // codeSpan classifies the content of a code span.
@@ -33,43 +36,29 @@ func (s *scanner) codeSpan(in Range) {
 // Correctness`, `P5/P10`, `messaging P3`, `D-062`, `v0.4`.
 func (s *scanner) citationSpan(start, end int) {
 	was := len(s.found)
-	saved := s.at
 	s.at = start
-	if word := leadingDomainWord(s.text[start:end]); word != "" {
+	if word, rest, _ := strings.Cut(s.text[start:end], " "); startsNumbered(rest, "P") && isDomainWord(word) {
 		s.at += len(word) + 1
 	}
-	first := s.at
+	first, joints := s.at, []string{"/", ", ", "–", "-"}
 	for s.at < end {
 		c := s.text[s.at]
 		at := s.at
 		switch {
 		case (c == 'P' || c == 'C') && s.numbered(end, true):
-		case c >= 'A' && c <= 'Z' && s.id(end):
-			s.found[len(s.found)-1].InCode = true
-		case c == 'v' && s.milestone(end):
+		case c >= 'A' && c <= 'Z' && s.id(end), c == 'v' && s.milestone(end):
 			s.found[len(s.found)-1].InCode = true
 		}
-		if s.at == at {
+		joint := slices.IndexFunc(joints, func(by string) bool { return strings.HasPrefix(s.text[s.at:end], by) })
+		if s.at == at || joint < 0 {
 			break
 		}
-		rest := s.text[s.at:end]
-		joined := false
-		for _, by := range []string{"/", ", ", "–", "-"} {
-			if strings.HasPrefix(rest, by) {
-				s.at += len(by)
-				joined = true
-				break
-			}
-		}
-		if !joined {
-			break
-		}
+		s.at += len(joints[joint])
 	}
 	// The rest may only be a title, which starts with a letter.
 	if rest := s.text[min(s.at, end):end]; s.at == first || rest != "" && !titleFollows(rest) {
 		s.found = s.found[:was]
 	}
-	s.at = saved
 }
 
 func titleFollows(rest string) bool {
@@ -83,37 +72,28 @@ func titleFollows(rest string) bool {
 	return unicode.IsLetter(r) && !strings.ContainsAny(rest, "=+*{}<>|;&%$")
 }
 
-func leadingDomainWord(content string) string {
-	word, rest, found := strings.Cut(content, " ")
-	if !found || word == "" || len(rest) < 2 || rest[0] != 'P' || !isDigit(rest[1]) || !isDomainWord(word) {
-		return ""
-	}
-	return word
+// startsNumbered reports whether text starts with one of the letters and a digit.
+func startsNumbered(text, letters string) bool {
+	return len(text) > 1 && isDigit(text[1]) && strings.IndexByte(letters, text[0]) >= 0
 }
 
 // codePath reports whether a code span holds a path, and the path without the
 // title of `domains/a/P9 Bounded Queues`.
 func codePath(content string) (string, bool) {
-	path, title, spaced := strings.Cut(content, " ")
-	if !strings.Contains(path, "/") || strings.Contains(path, "//") || strings.HasPrefix(path, "/") && len(path) == 1 {
+	path, _, spaced := strings.Cut(content, " ")
+	if !strings.Contains(path, "/") || strings.Contains(path, "//") || path == "/" {
 		return "", false
 	}
 	name, _, _ := strings.Cut(path, "#")
-	if len(name) > 1 && (name[0] == 'P' || name[0] == 'C' || name[0] == 'v') && isDigit(name[1]) {
+	if startsNumbered(name, "PCv") {
 		return "", false // `P5/P10`, `C1/C3`, `v0.1/v0.2`
 	}
 	for i := 0; i < len(name); i++ {
-		if c := name[i]; !isASCIIAlnum(c) && c < utf8.RuneSelf && !strings.ContainsRune("._-/", rune(c)) {
+		if c := name[i]; !util.IsAlphaNumeric(c) && c < utf8.RuneSelf && !strings.ContainsRune("._-/", rune(c)) {
 			return "", false
 		}
 	}
-	if spaced {
-		last := name[strings.LastIndexByte(name, '/')+1:]
-		if len(last) < 2 || last[0] != 'P' || !isDigit(last[1]) || title == "" {
-			return "", false
-		}
-	}
-	return path, true
+	return path, !spaced || startsNumbered(name[strings.LastIndexByte(name, '/')+1:], "P")
 }
 
 func (s *scanner) pathParts(m *Mention, path, content string) {
@@ -132,19 +112,14 @@ func (s *scanner) pathParts(m *Mention, path, content string) {
 
 // qualifiers reads "Pattern 5 (Title)" and "§4" after a path.
 func (s *scanner) qualifiers(m *Mention, end int) {
-	rest := s.text[end:]
-	skip := len(rest) - len(strings.TrimLeft(rest, " "))
-	at := end + skip
+	at := skip(s.text, end, " ")
 	if q := patternAt(s.text, at); q != nil {
 		m.Pattern = q
 		s.finishQualifier(q, at)
 		return
 	}
 	if strings.HasPrefix(s.text[at:], "§") {
-		start := at + len("§")
-		for start < len(s.text) && s.text[start] == ' ' {
-			start++
-		}
+		start := skip(s.text, at+len("§"), " ")
 		if stop, n := digits(s.text, start, len(s.text)); stop > start {
 			m.Section = &Qualifier{Number: n, number: stop, end: stop}
 			s.finishQualifier(m.Section, at)
@@ -153,7 +128,6 @@ func (s *scanner) qualifiers(m *Mention, end int) {
 }
 
 func (s *scanner) finishQualifier(q *Qualifier, start int) {
-	q.Span = s.block.Prose.Span(start, q.end)
 	q.NumberSpan = s.block.Prose.Span(start, q.number)
 	if q.Title != "" {
 		at := strings.LastIndex(s.text[start:q.end], q.Title)
@@ -169,7 +143,7 @@ func patternAt(text string, at int) *Qualifier {
 		return nil
 	}
 	end, n := digits(text, at+len(word), len(text))
-	if end == at+len(word) || end < len(text) && isASCIIAlnum(text[end]) {
+	if end == at+len(word) || end < len(text) && util.IsAlphaNumeric(text[end]) {
 		return nil
 	}
 	q := &Qualifier{Number: n, number: end, end: end}

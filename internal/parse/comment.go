@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/text"
 	"golang.org/x/net/html"
 
 	"atelier/internal/diag"
@@ -15,78 +16,53 @@ import (
 // comment is an HTML comment that forms a block of its own.
 type comment struct {
 	span  source.Span // with its delimiters
-	body  source.Span
 	after source.Span // the next sibling block; empty where there is none
-	first bool        // comes before the first heading
-	// inline says that it is within a text.
+	first bool        // stands before the first heading
+	// inline says that it stands within a text.
 	inline bool
 }
 
-// htmlSpan is the extent of a block of HTML.
-func htmlSpan(n *ast.HTMLBlock) source.Span {
-	span := linesSpan(n)
-	if n.HasClosure() {
-		span.End = max(span.End, n.ClosureLine.Stop)
-		if span.Len() == 0 || span.Start > n.ClosureLine.Start {
-			span.Start = n.ClosureLine.Start
-		}
-		if n.Lines().Len() == 0 {
-			span.Start = n.ClosureLine.Start
-		}
-	}
-	return span
-}
-
 func (c *collector) htmlBlock(n *ast.HTMLBlock) {
-	span := htmlSpan(n)
-	raw := c.doc.File.Slice(span)
-	for at := 0; at < len(raw); {
-		start := strings.Index(raw[at:], "<!--")
-		if start < 0 {
-			break
-		}
-		start += at
-		end := strings.Index(raw[start+4:], "-->")
-		if end < 0 {
-			break
-		}
-		end += start + 4
-		c.comments = append(c.comments, comment{
-			span:  source.Span{Start: span.Start + start, End: span.Start + end + 3},
-			body:  source.Span{Start: span.Start + start + 4, End: span.Start + end},
-			first: c.section == nil,
-		})
-		at = end + 3
-	}
-	tags := len(c.doc.RawHTML)
 	segments := slices.Clone(n.Lines().Sliced(0, n.Lines().Len()))
 	if n.HasClosure() {
 		segments = append(segments, n.ClosureLine)
 	}
+	span := source.Span{Start: segments[0].Start, End: segments[len(segments)-1].Stop}
+	for rest := c.doc.File.Slice(span); ; {
+		_, inside, _ := strings.Cut(rest, "<!--")
+		_, after, closed := strings.Cut(inside, "-->")
+		if !closed {
+			break
+		}
+		whole := source.Span{Start: span.End - len(inside) - len("<!--"), End: span.End - len(after)}
+		c.comments = append(c.comments, comment{span: whole, first: c.section == nil})
+		rest = after
+	}
+	tags := len(c.doc.RawHTML)
 	c.readHTML(n, segments)
 	c.htmlHeadings(c.doc.HTML(n))
 	if text := htmlText(c.doc.HTML(n)); text != "" {
 		c.doc.HTMLTexts = append(c.doc.HTMLTexts, HTMLText{c.section, text})
 	}
 	if n.HTMLBlockType == ast.HTMLBlockType2 {
-		c.blockComment(n, span, tags == len(c.doc.RawHTML))
+		c.blockComment(segments, span, tags == len(c.doc.RawHTML))
 		if open := c.doc.OpenComments; len(open) > 0 && span.Encloses(open[len(open)-1].Span) {
 			c.doc.RawHTML = c.doc.RawHTML[:tags] // they are in the comment, though HTML ends it with "--!>"
 		}
 	}
 }
 
-// blockComment reads a block of HTML that starts with a comment: it goes on to the end of the
-// line with "-->", whatever that line contains. If it contains no tag, the text after it is
-// plain.
-func (c *collector) blockComment(n *ast.HTMLBlock, span source.Span, plain bool) {
+// blockComment reads a block of HTML that starts with a comment: it goes on to the
+// end of the line with "-->", whatever stands there. Where it holds no tag, what
+// stands behind is plain.
+func (c *collector) blockComment(lines []text.Segment, span source.Span, plain bool) {
 	span.Start += strings.Index(c.doc.File.Slice(span), "<!--")
 	whole := c.doc.File.Slice(span)
 	opening, _, _ := strings.Cut(whole, "\n")
 	comment := OpenComment{Span: source.Span{Start: span.Start, End: span.Start + len(strings.TrimRight(whole, "\n"))}}
-	closed := n.HasClosure() || strings.Contains(opening, "-->")
+	closed := strings.Contains(whole, "-->")
 	if closed {
-		comment.Inner = c.innerComment(n)
+		comment.Inner = c.innerComment(lines)
 	}
 	comment.Near = c.nearEnd(comment.Hidden())
 	// A comment of several lines may hold others, whose end is as good as its own;
@@ -108,14 +84,8 @@ func (c *collector) blockComment(n *ast.HTMLBlock, span source.Span, plain bool)
 
 // innerComment is the first line below the start of a comment that would start one of
 // its own, empty where there is none.
-func (c *collector) innerComment(n *ast.HTMLBlock) source.Span {
-	for i := 1; i <= n.Lines().Len(); i++ {
-		line := n.ClosureLine
-		if i < n.Lines().Len() {
-			line = n.Lines().At(i)
-		} else if !n.HasClosure() {
-			break
-		}
+func (c *collector) innerComment(lines []text.Segment) source.Span {
+	for _, line := range lines[1:] {
 		text := strings.TrimRight(string(line.Value(c.src)), " \t\n")
 		end := line.Start - line.Padding + len(text)
 		if text = strings.TrimLeft(text, " \t"); strings.HasPrefix(text, "<!--") {
@@ -174,14 +144,10 @@ func (c *collector) nodeSpan(n ast.Node) source.Span {
 // inlineHTML records a piece of raw HTML in the lines of a block: a comment, or
 // tags.
 func (c *collector) inlineHTML(n *ast.RawHTML) {
-	if n.Segments.Len() == 0 {
-		return
-	}
 	span := source.Span{Start: n.Segments.At(0).Start, End: n.Segments.At(n.Segments.Len() - 1).Stop}
 	text := c.doc.File.Slice(span)
 	if strings.HasPrefix(text, "<!--") && strings.HasSuffix(text, "-->") && len(text) >= len("<!---->") {
-		body := source.Span{Start: span.Start + len("<!--"), End: span.End - len("-->")}
-		c.comments = append(c.comments, comment{span: span, body: body, inline: true})
+		c.comments = append(c.comments, comment{span: span, inline: true})
 	}
 	c.readHTML(n, n.Segments.Sliced(0, n.Segments.Len()))
 }
@@ -239,8 +205,8 @@ var knownDirectives = map[string]bool{"begin": true, "end": true, "ignore": true
 func (d *Document) readComments(comments []comment) {
 	var misplaced *Stray
 	for _, c := range comments {
-		body := d.File.Slice(c.body)
-		found, ok := directiveOf(body, c.body.Start)
+		start := c.span.Start + len("<!--")
+		found, ok := directiveOf(d.File.Text[start:c.span.End-len("-->")], start)
 		switch {
 		case !ok:
 		case !found.sound:
@@ -250,29 +216,25 @@ func (d *Document) readComments(comments []comment) {
 		case c.inline && misplaced == nil:
 			misplaced = &Stray{Span: c.span}
 		case found.word == "ignore":
-			d.Ignores = append(d.Ignores, newIgnore(d.File, c, body))
+			d.Ignores = append(d.Ignores, newIgnore(d.File, c, found))
 		case !c.inline:
 			d.Markers = append(d.Markers, &Marker{Begin: found.word == "begin", Name: strings.TrimSpace(found.rest), Span: c.span})
 		}
 	}
 	if misplaced != nil {
-		d.Problems = append(d.Problems, &diag.Diagnostic{
-			Rule: "generated/markers", Severity: diag.Error, File: d.File, Span: misplaced.Span,
-			Message: "this marker has no effect inside a paragraph",
-			Hint:    "put it on its own line, with a blank line before it",
-		})
+		d.problem("generated/markers", misplaced.Span, "this marker has no effect inside a paragraph",
+			"put it on its own line, with a blank line before it")
 		return
 	}
 	d.pairMarkers()
 }
 
-func newIgnore(file *source.File, c comment, body string) *Ignore {
-	rest := body[strings.Index(body, "atelier:ignore")+len("atelier:ignore"):]
-	ruleAt := len(body) - len(strings.TrimLeft(rest, " \t\n"))
-	rule, reason, _ := strings.Cut(body[ruleAt:], ":")
+func newIgnore(file *source.File, c comment, found directive) *Ignore {
+	at := skip(file.Text, found.span.End, " \t\n")
+	rule, reason, _ := strings.Cut(found.rest, ":")
 	rule = strings.TrimSpace(rule)
 	ig := &Ignore{Rule: rule, Reason: source.OneLine(reason), Span: c.span, Target: c.after, Whole: c.first}
-	ig.RuleSpan = source.Span{Start: c.body.Start + ruleAt, End: c.body.Start + ruleAt + len(rule)}
+	ig.RuleSpan = source.Span{Start: at, End: at + len(rule)}
 	if rule == "" {
 		ig.RuleSpan = c.span
 	}
@@ -292,14 +254,10 @@ func (d *Document) pairMarkers() {
 	seen := map[string]*Marker{}
 	fault := func(m *Marker, message string, other *Marker) {
 		d.Generated = nil
-		p := &diag.Diagnostic{
-			Rule: "generated/markers", Severity: diag.Error, File: d.File, Span: m.Span, Message: message,
-			Hint: "give each block one <!-- atelier:begin NAME --> and one <!-- atelier:end -->",
-		}
+		p := d.problem("generated/markers", m.Span, message, "give each block one <!-- atelier:begin NAME --> and one <!-- atelier:end -->")
 		if other != nil {
 			p.Related = []diag.Related{{File: d.File, Span: other.Span, Message: "the other marker"}}
 		}
-		d.Problems = append(d.Problems, p)
 	}
 	for _, m := range d.Markers {
 		switch {

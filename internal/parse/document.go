@@ -194,8 +194,6 @@ type Table struct {
 	Stray source.Span
 	// Generated says that the table is between markers.
 	Generated bool
-	Item      *Item
-	Quote     int
 	names     []string
 	bar       bool // the header starts with a bar
 }
@@ -243,7 +241,7 @@ func (r *Row) Cell(name string) *Block {
 
 // An Item is a list item with its first paragraph.
 type Item struct {
-	Span  source.Span
+	Start int // offset of the list marker
 	Block *Block
 	Depth int
 }
@@ -263,8 +261,6 @@ type Fence struct {
 	// Inner is a line in it that would start a block of its own: the end of this one is then
 	// missing, and it swallows the text in between.
 	Inner source.Span
-	// TextSpan is the code without its fences.
-	TextSpan source.Span
 }
 
 // Open reports whether a block lacks its end, and so hides text that was not
@@ -276,9 +272,7 @@ type LinkKind uint8
 
 // The forms of Markdown links.
 const (
-	InlineLink LinkKind = iota
-	ReferenceLink
-	ImageLink
+	BracketLink LinkKind = iota // an inline link, reference link, or image
 	AutoLink
 	DefinitionLink
 	// HTMLLink is the address in <a href> or <img src>.

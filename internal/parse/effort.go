@@ -38,22 +38,7 @@ type effort struct {
 
 var effortKey = parser.NewContextKey()
 
-// newEffort is the effort that goldmark may make for a text of some size.
-func newEffort(size int, pc parser.Context) *effort {
-	e := &effort{left: freeEffort + effortPerByte*size, spent: -1}
-	pc.Set(effortKey, e)
-	return e
-}
-
-func effortOf(pc parser.Context) *effort {
-	if e, ok := pc.Get(effortKey).(*effort); ok {
-		return e
-	}
-	return newEffort(maxDocument, pc) // a text of our own, as in a benchmark
-}
-
-// maxDocument is more than any text has that is parsed without a budget.
-const maxDocument = 1 << 30
+func effortOf(pc parser.Context) *effort { return pc.Get(effortKey).(*effort) }
 
 // spend takes steps off, and reports whether there were enough.
 func (e *effort) spend(steps, at int, message string) bool {

@@ -81,10 +81,8 @@ func TestProseIsCheap(t *testing.T) {
 				return err
 			}
 			documents++
-			pc := parser.NewContext()
-			e := newEffort(len(content), pc)
-			all := e.left
-			markdown.Parse(text.NewReader(content), parser.WithContext(pc))
+			_, e := parseTree(content, 0)
+			all := freeEffort + effortPerByte*len(content)
 			if spent := all - e.left; spent > all/20 {
 				t.Errorf("%s takes %d of %d steps", name, spent, all)
 			}
@@ -116,7 +114,8 @@ func TestDefinitionBatches(t *testing.T) {
 					if k > 0 {
 						src = []byte(strings.ReplaceAll("\n"+string(src), "\n", "\n"+quote))
 					}
-					if diff := cmp.Diff(shape(plain.Parse(text.NewReader(src)), src), shape(markdown.Parse(text.NewReader(src)), src)); diff != "" {
+					tree, _ := parseTree(src, 0)
+					if diff := cmp.Diff(shape(plain.Parse(text.NewReader(src)), src), shape(tree, src)); diff != "" {
 						t.Fatalf("%q and %q, then %q:\n%s", first, second, end, diff)
 					}
 				}

@@ -80,12 +80,7 @@ func startsWithKey(block string) bool {
 		if !found || key == "" {
 			return line == "---"
 		}
-		for _, r := range key {
-			if r == ' ' || r == '`' || r == '*' {
-				return false
-			}
-		}
-		return true
+		return !strings.ContainsAny(key, " `*")
 	}
 	return false
 }
@@ -125,21 +120,20 @@ func (d *Document) readFrontMatter() int {
 		d.problem("markdown/front-matter", at, "the front matter isn't valid YAML: "+message, badYAML)
 		return body
 	}
+	var pairs []*yamlast.MappingValueNode
 	if len(file.Docs) > 0 && file.Docs[0].Body != nil {
-		if _, ok := file.Docs[0].Body.(*yamlast.MappingNode); !ok {
+		mapping, ok := file.Docs[0].Body.(*yamlast.MappingNode)
+		if !ok {
 			d.problem("markdown/front-matter", block, "the front matter must contain “key: value” pairs", badYAML)
 			return body
 		}
+		pairs = mapping.Values
 	}
 	d.Front.Keys = map[string]source.Span{}
-	for _, doc := range file.Docs {
-		if mapping, ok := doc.Body.(*yamlast.MappingNode); ok {
-			for _, pair := range mapping.Values {
-				token := pair.Key.GetToken()
-				at := yamlOffset(d.File, block.Start, token.Position)
-				d.Front.Keys[token.Value] = source.Span{Start: at, End: at + len(token.Value)}
-			}
-		}
+	for _, pair := range pairs {
+		token := pair.Key.GetToken()
+		at := yamlOffset(d.File, block.Start, token.Position)
+		d.Front.Keys[token.Value] = source.Span{Start: at, End: at + len(token.Value)}
 	}
 	pc := parser.NewContext()
 	metaReader.Parser().Parse(text.NewReader([]byte(d.File.Text[:body])), parser.WithContext(pc))
@@ -149,11 +143,7 @@ func (d *Document) readFrontMatter() int {
 		return body
 	}
 	d.Front.Values = values
-	for _, doc := range file.Docs {
-		if mapping, ok := doc.Body.(*yamlast.MappingNode); ok {
-			d.checkFrontMatter(block.Start, mapping.Values)
-		}
-	}
+	d.checkFrontMatter(block.Start, pairs)
 	return body
 }
 
@@ -190,8 +180,8 @@ func firstLine(s string) string {
 	return s
 }
 
-func (d *Document) problem(rule string, at source.Span, message, hint string) {
-	d.Problems = append(d.Problems, &diag.Diagnostic{
-		Rule: rule, Severity: diag.Error, File: d.File, Span: at, Message: message, Hint: hint,
-	})
+func (d *Document) problem(rule string, at source.Span, message, hint string) *diag.Diagnostic {
+	p := &diag.Diagnostic{Rule: rule, Severity: diag.Error, File: d.File, Span: at, Message: message, Hint: hint}
+	d.Problems = append(d.Problems, p)
+	return p
 }

@@ -17,24 +17,15 @@ type frontKey struct {
 	list bool
 	// number says that a number is as good as a text.
 	number bool
-	// fault is what is wrong with one text, "" where nothing is; it may be nil.
-	fault func(text string) string
 }
 
 var frontKeys = map[string]frontKey{
-	"title":       {number: true},
-	"description": {},
-	"since":       {number: true},
-	"status":      {},
-	"aliases":     {list: true},
-	"requirements": {list: true, fault: func(text string) string {
-		for item := range strings.SplitSeq(text, ",") {
-			if item = strings.TrimSpace(item); item != "" && ID(item) == nil {
-				return fmt.Sprintf("the requirement “%s” must be a register id, such as ATELIER-97", item)
-			}
-		}
-		return ""
-	}},
+	"title":        {number: true},
+	"description":  {},
+	"since":        {number: true},
+	"status":       {},
+	"aliases":      {list: true},
+	"requirements": {list: true},
 }
 
 // AliasPage is the page of the site that an alias in front matter stands for. The alias is the
@@ -87,9 +78,13 @@ func (d *Document) checkFrontMatter(at int, pairs []*yamlast.MappingValueNode) {
 				d.problem("markdown/front-matter", place(value),
 					fmt.Sprintf("“%s” in the front matter must be %s", key, what),
 					"use a string, in quotes if needed")
-			case known.fault != nil:
-				if fault := known.fault(text); fault != "" {
-					d.problem("markdown/front-matter", place(value), fault, "correct or remove the value")
+			case key == "requirements":
+				for item := range strings.SplitSeq(text, ",") {
+					if item = strings.TrimSpace(item); item != "" && ID(item) == nil {
+						d.problem("markdown/front-matter", place(value),
+							fmt.Sprintf("the requirement “%s” must be a register id, such as ATELIER-97", item), "correct or remove the value")
+						break
+					}
 				}
 			}
 		}

@@ -83,8 +83,8 @@ func TestSpans(t *testing.T) {
 			plain := strings.NewReplacer("**", "", "\\", "").Replace(joined(text(m.Span), m.InCode))
 			equal("mention", strings.ReplaceAll(plain, "` ", " "), m.Text)
 			if q := m.Pattern; q != nil {
-				if !strings.HasPrefix(joined(text(q.Span), false), fmt.Sprintf("Pattern %d", q.Number)) {
-					t.Errorf("%s: pattern: the text at the span is %q", name, text(q.Span))
+				if !strings.HasPrefix(joined(text(q.NumberSpan), false), fmt.Sprintf("Pattern %d", q.Number)) {
+					t.Errorf("%s: pattern: the text at the span is %q", name, text(q.NumberSpan))
 				}
 				equal("pattern title", joined(text(q.TitleSpan), false), q.Title)
 			}
@@ -120,7 +120,8 @@ func TestSpans(t *testing.T) {
 			if !f.Indented {
 				equal("fence", text(f.Span)[:3], "```")
 				if !strings.Contains(text(f.Span), "\n  ") {
-					equal("code", text(f.TextSpan), f.Text)
+					_, code, _ := strings.Cut(text(f.Span), "\n")
+					equal("code", strings.TrimRight(code, "`"), f.Text)
 				}
 			}
 		}
@@ -230,7 +231,6 @@ func FuzzBytes(f *testing.F) {
 		}
 		for _, fence := range d.Fences {
 			inside(fence.Span)
-			inside(fence.TextSpan)
 		}
 		for _, def := range append(append(d.Principles, d.Cores...), d.Patterns...) {
 			inside(def.Statement)

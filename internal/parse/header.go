@@ -1,6 +1,7 @@
 package parse
 
 import (
+	"cmp"
 	"strings"
 )
 
@@ -56,7 +57,7 @@ func (h *Header) readBlock(b *Block) {
 	for _, s := range b.Prose.Sentences() {
 		sentence := b.Prose.Text[s.Start:s.End]
 		if from := indexFold(sentence, "derives from"); from >= 0 && h.Base == nil {
-			h.readBase(b.within(s.Start+from, s.End))
+			h.Base = cmp.Or(ofKind(b.within(s.Start+from, s.End), PathMention)...)
 		}
 		if from := indexFold(sentence, "applies "); from >= 0 && !applies {
 			h.readApplies(b, s.Start+from, s.End)
@@ -64,15 +65,6 @@ func (h *Header) readBlock(b *Block) {
 		}
 		if from := indexFold(sentence, "cross-link"); from >= 0 {
 			h.readCrossLinks(b, s.Start+from, s.End)
-		}
-	}
-}
-
-func (h *Header) readBase(mentions []*Mention) {
-	for _, m := range mentions {
-		if m.Kind == PathMention {
-			h.Base = m
-			return
 		}
 	}
 }
@@ -106,24 +98,18 @@ func (h *Header) readApplies(b *Block, from, end int) {
 
 func (h *Header) readCrossLinks(b *Block, from, end int) {
 	text := b.Prose.Text
-	var links []*CrossLink
-	for _, m := range b.within(from, end) {
-		if m.Kind == PathMention {
-			links = append(links, &CrossLink{Mention: m})
-		}
-	}
-	for i, l := range links {
+	links := ofKind(b.within(from, end), PathMention)
+	for i, m := range links {
 		stop := end
 		if i+1 < len(links) {
-			stop = links[i+1].Mention.Start
+			stop = links[i+1].Start
 		}
-		purpose := strings.TrimSpace(text[l.Mention.End:stop])
+		purpose := strings.TrimSpace(text[m.End:stop])
 		purpose = strings.TrimSuffix(purpose, ".")
 		purpose = strings.TrimSuffix(strings.TrimSpace(purpose), "and")
 		purpose = strings.Trim(purpose, ", ;")
-		l.Purpose = strings.TrimPrefix(purpose, "for ")
+		h.CrossLinks = append(h.CrossLinks, &CrossLink{m, strings.TrimPrefix(purpose, "for ")})
 	}
-	h.CrossLinks = append(h.CrossLinks, links...)
 }
 
 // readRelations reads the relationship list: items that start with a path and
@@ -131,19 +117,12 @@ func (h *Header) readCrossLinks(b *Block, from, end int) {
 func (d *Document) readRelations() {
 	for _, item := range d.Items {
 		b := item.Block
-		if b == nil || b.Generated {
-			continue
-		}
-		if len(b.Mentions) == 0 || b.Mentions[0].Kind != PathMention {
+		if b == nil || b.Generated || len(b.Mentions) == 0 || b.Mentions[0].Kind != PathMention {
 			continue
 		}
 		path := b.Mentions[0]
-		if strings.TrimSpace(path.Before()) != "" {
-			continue
-		}
-		rest := b.Prose.Text[path.End:]
-		arrow := strings.Index(rest, "←")
-		if arrow < 0 || strings.TrimSpace(rest[:arrow]) != "" {
+		rest := path.After()
+		if strings.TrimSpace(path.Before()) != "" || !strings.HasPrefix(strings.TrimSpace(rest), "←") {
 			continue
 		}
 		r := &Relation{Document: path, Span: b.Span}
@@ -152,11 +131,7 @@ func (d *Document) readRelations() {
 			end = path.End + open
 			r.Reason = strings.TrimSuffix(strings.TrimSpace(rest[open+1:]), ")")
 		}
-		for _, m := range b.within(path.End, end) {
-			if m.Kind == PrincipleMention && m.Phase != CertainPhase {
-				r.Principles = append(r.Principles, m)
-			}
-		}
+		r.Principles = ofKind(b.within(path.End, end), PrincipleMention)
 		b.Relation = true
 		d.Relations = append(d.Relations, r)
 	}

@@ -108,11 +108,16 @@ func readDefinition(d *Document, s *Section) {
 		def.ID = string(letter) + strconv.Itoa(number)
 		def.Malformed = malformed(s, rest)
 		def.loose = rest.loose() || s.Level != 3
-		if letter == 'P' {
-			d.Principles = append(d.Principles, def)
-		} else {
-			d.Cores = append(d.Cores, def)
-		}
+		d.define(def)
+	}
+}
+
+// define adds the definition of a numbered principle or core principle.
+func (d *Document) define(def *Definition) {
+	if def.ID[0] == 'P' {
+		d.Principles = append(d.Principles, def)
+	} else {
+		d.Cores = append(d.Cores, def)
 	}
 }
 
@@ -133,16 +138,10 @@ type headingRest struct {
 
 // numberedHeading reads "P4. Title" and its near misses.
 func numberedHeading(text string, letter byte) (int, headingRest, bool) {
-	var rest headingRest
-	if text == "" {
-		return 0, rest, false
+	if text == "" || text[0] != letter && text[0] != letter+'a'-'A' {
+		return 0, headingRest{}, false
 	}
-	if text[0] != letter {
-		if text[0] != letter+'a'-'A' {
-			return 0, rest, false
-		}
-		rest.lower = true
-	}
+	rest := headingRest{lower: text[0] != letter}
 	end, number := digits(text, 1, len(text))
 	if end == 1 || end > 4 {
 		return 0, rest, false
@@ -249,20 +248,16 @@ func (d *Document) owners(defs []*Definition) map[*Section]*Definition {
 // derivedCores are the cores in code spans of the sentences that say "derives
 // from", or "derive from" where the subject is a plural.
 func derivedCores(b *Block) []*Mention {
-	if !slices.ContainsFunc(b.Mentions, func(m *Mention) bool { return m.Kind == CoreMention && m.InCode }) {
+	coreInCode := func(m *Mention) bool { return m.Kind == CoreMention && m.InCode }
+	if !slices.ContainsFunc(b.Mentions, coreInCode) {
 		return nil // most blocks
 	}
 	var cores []*Mention
 	for _, s := range b.Prose.Sentences() {
 		sentence := b.Prose.Text[s.Start:s.End]
 		from := max(indexFold(sentence, "derives from"), indexFold(sentence, "derive from"))
-		if from < 0 {
-			continue
-		}
-		for _, m := range b.within(s.Start+from, s.End) {
-			if m.Kind == CoreMention && m.InCode {
-				cores = append(cores, m)
-			}
+		if from >= 0 {
+			cores = append(cores, source.Filter(b.within(s.Start+from, s.End), coreInCode)...)
 		}
 	}
 	return cores

@@ -295,7 +295,7 @@ func htmlText(pieces []HTMLPiece) string {
 			b.WriteByte(' ')
 		}
 	}
-	return strings.Join(strings.Fields(b.String()), " ")
+	return source.OneLine(b.String())
 }
 
 // htmlHeadings gives the headings in a block of HTML their ids, as GitHub does. The
@@ -326,7 +326,7 @@ func (c *collector) htmlHeadings(pieces []HTMLPiece) {
 func htmlAlt(pieces []HTMLPiece) string {
 	for _, p := range pieces {
 		if p.Tag != nil && p.Tag.Tag == "img" && strings.TrimSpace(p.Tag.Attributes["alt"]) != "" {
-			return strings.Join(strings.Fields(p.Tag.Attributes["alt"]), " ")
+			return source.OneLine(p.Tag.Attributes["alt"])
 		}
 	}
 	return ""

@@ -29,7 +29,6 @@ func (c *collector) link(n ast.Node) *Link {
 		c.bracketed(l, n.Pos(), n.Destination, n.Reference)
 	case *ast.Image:
 		c.bracketed(l, n.Pos(), n.Destination, n.Reference)
-		l.Kind = ImageLink
 	}
 	c.doc.Links = append(c.doc.Links, l)
 	return l
@@ -46,7 +45,6 @@ func (c *collector) bracketed(l *Link, pos int, destination []byte, ref *ast.Ref
 	l.Whole = source.Span{Start: max(pos, 0), End: min(closing+1, len(src))}
 	l.Span = source.Span{Start: min(at+1, len(src)), End: closing}
 	if ref != nil {
-		l.Kind = ReferenceLink
 		l.Label = string(ref.Value)
 		l.Definition = c.defs[normalLabel(l.Label)]
 		if ref.Type == ast.ReferenceLinkFull && closing+1 < len(src) && src[closing+1] == '[' {
@@ -98,9 +96,7 @@ func codeSpanEnd(src string, open source.Span) int {
 // destinationSpan is the destination that starts after "(", white space and
 // pointy brackets left out.
 func destinationSpan(src string, at int) source.Span {
-	for at < len(src) && (src[at] == ' ' || src[at] == '\t' || src[at] == '\n' || src[at] == '>') {
-		at++
-	}
+	at = skip(src, at, " \t\n>")
 	if at < len(src) && src[at] == '<' {
 		end := at + 1
 		for end < len(src) && src[end] != '>' && src[end] != '\n' {
@@ -112,22 +108,13 @@ func destinationSpan(src string, at int) source.Span {
 		return source.Span{Start: at + 1, End: min(end, len(src))}
 	}
 	depth, end := 0, at
-	for ; end < len(src); end++ {
-		c := src[end]
-		if c == '\\' && end+1 < len(src) && isASCIIPunct(src[end+1]) {
+	for ; end < len(src) && src[end] > ' ' && (src[end] != ')' || depth > 0); end++ {
+		switch c := src[end]; {
+		case c == '\\' && end+1 < len(src) && util.IsPunct(src[end+1]):
 			end++
-			continue
-		}
-		if c <= ' ' {
-			break
-		}
-		if c == '(' {
+		case c == '(':
 			depth++
-		}
-		if c == ')' {
-			if depth == 0 {
-				break
-			}
+		case c == ')':
 			depth--
 		}
 	}

@@ -369,14 +369,5 @@ func spacedFile(destination string) bool {
 		return false
 	}
 	extension := base[dot+1:]
-	letters := 0
-	for i := range len(extension) {
-		if !isASCIIAlnum(extension[i]) {
-			return false
-		}
-		if !isDigit(extension[i]) {
-			letters++
-		}
-	}
-	return letters > 0 && len(extension) <= 5
+	return len(extension) <= 5 && strings.Trim(extension, letters) == "" && strings.ContainsFunc(extension, unicode.IsLetter)
 }

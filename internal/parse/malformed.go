@@ -109,15 +109,9 @@ func (d *Document) readUnspaced() {
 		for at := b.Span.Start; at < b.Span.End; {
 			line := d.File.LineSpan(d.File.Line(at))
 			at = line.End + 1
-			def, letter := d.unspacedHeading(b, line)
-			if def == nil {
-				continue
-			}
-			d.unspaced = append(d.unspaced, def)
-			if letter == 'P' {
-				d.Principles = append(d.Principles, def)
-			} else {
-				d.Cores = append(d.Cores, def)
+			if def := d.unspacedHeading(b, line); def != nil {
+				d.unspaced = append(d.unspaced, def)
+				d.define(def)
 			}
 		}
 	}
@@ -138,12 +132,12 @@ func (d *Document) readUnspaced() {
 
 // unspacedHeading reads one line as a heading that lacks the space after its
 // marks. A no-break space is none.
-func (d *Document) unspacedHeading(b *Block, line source.Span) (*Definition, byte) {
+func (d *Document) unspacedHeading(b *Block, line source.Span) *Definition {
 	text := strings.TrimLeft(d.File.Slice(line), " ")
 	level := len(text) - len(strings.TrimLeft(text, "#"))
 	text = text[level:]
 	if level == 0 || level > 6 || strings.HasPrefix(text, " ") || strings.HasPrefix(text, "\t") {
-		return nil, 0
+		return nil
 	}
 	text = strings.TrimSpace(text)
 	start := line.Start + strings.LastIndex(d.File.Slice(line), text)
@@ -161,9 +155,9 @@ func (d *Document) unspacedHeading(b *Block, line source.Span) (*Definition, byt
 			TitleSpan:  source.Span{Start: span.End - len(rest.title), End: span.End},
 			Malformed:  "there is no space after “" + strings.Repeat("#", level) + "”",
 			loose:      rest.loose(),
-		}, letter
+		}
 	}
-	return nil, 0
+	return nil
 }
 
 // unspacedAround is the definition without a heading in whose statement an

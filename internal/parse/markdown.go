@@ -17,22 +17,15 @@ import (
 // attributes: ids are set by [Anchors], from the heading's text.
 var markdown = newMarkdown()
 
-// Markdown parses text with the configuration of the corpus format, for
-// benchmarks that want goldmark's bare cost beside ours.
-func Markdown(source []byte) ast.Node {
-	return markdown.Parse(text.NewReader(source))
-}
-
 func newMarkdown() parser.Parser {
-	blocks := make([]util.PrioritizedValue, 0, 8)
-	for _, p := range parser.DefaultBlockParsers() {
-		if fenced, ok := p.Value.(parser.BlockParser); ok && isFencedParser(fenced) {
-			p.Value = &fenceWatcher{BlockParser: fenced}
+	blocks := parser.DefaultBlockParsers()
+	for i, p := range blocks {
+		switch block := p.Value.(parser.BlockParser); string(block.Trigger()) {
+		case "~`":
+			blocks[i].Value = &fenceWatcher{block}
+		case "<":
+			blocks[i].Value = withoutComponents{block}
 		}
-		if tags, ok := p.Value.(parser.BlockParser); ok && bytes.Equal(tags.Trigger(), []byte{'<'}) {
-			p.Value = withoutComponents{tags}
-		}
-		blocks = append(blocks, p)
 	}
 	inlines := parser.DefaultInlineParsers()
 	for i, p := range inlines {
@@ -50,12 +43,10 @@ func newMarkdown() parser.Parser {
 	for i, p := range paragraphs {
 		paragraphs[i].Value = batchedDefinitions{p.Value.(parser.ParagraphTransformer)}
 	}
-	p := parser.NewParser(
+	return parser.NewParser(
 		parser.WithBlockParsers(blocks...),
 		parser.WithInlineParsers(inlines...),
 		parser.WithParagraphTransformers(paragraphs...),
-	)
-	p.AddOptions(
 		parser.WithParagraphTransformers(util.Prioritized(gfmTables{extension.NewTableParagraphTransformer()}, 200)),
 		parser.WithASTTransformers(util.Prioritized(extension.NewTableASTTransformer(), 0)),
 		parser.WithInlineParsers(
@@ -66,7 +57,6 @@ func newMarkdown() parser.Parser {
 		parser.WithBlockParsers(util.Prioritized(boundedFootnotes{extension.NewFootnoteBlockParser()}, 999)),
 		parser.WithASTTransformers(util.Prioritized(extension.NewFootnoteASTTransformer(), 999)),
 	)
-	return p
 }
 
 // withoutComponents starts no block of HTML with a component such as <Tabs>. MDX, which has
@@ -109,28 +99,18 @@ func (t gfmTasks) Parse(parent ast.Node, block text.Reader, pc parser.Context) a
 	return t.InlineParser.Parse(parent, block, pc)
 }
 
-func isFencedParser(p parser.BlockParser) bool {
-	return bytes.Equal(p.Trigger(), []byte{'~', '`'})
-}
-
-// closedFence marks, as an attribute, a fenced block that a closing fence ended. The goldmark
-// tree doesn't record this. An unclosed fence swallows the rest of its container, and that is
-// worth a finding.
+// closedFence marks, as an attribute, a fenced block that a closing fence ended.
+// goldmark's tree does not say; an unclosed fence swallows the rest of its
+// container, and that is worth a finding.
 var closedFence = []byte("atelier-closed")
 
 type fenceWatcher struct{ parser.BlockParser }
 
 func (w *fenceWatcher) Continue(node ast.Node, reader text.Reader, pc parser.Context) parser.State {
-	before, _ := reader.Position()
 	lines := node.Lines().Len()
 	state := w.BlockParser.Continue(node, reader, pc)
-	if state == parser.Close && before >= 0 && node.Lines().Len() == lines {
+	if state == parser.Close && node.Lines().Len() == lines {
 		node.SetAttribute(closedFence, true)
 	}
 	return state
-}
-
-func fenceClosed(node ast.Node) bool {
-	_, ok := node.Attribute(closedFence)
-	return ok
 }

@@ -133,9 +133,9 @@ func (m *Mention) Parenthesis() (start, end int) {
 type Qualifier struct {
 	Number int
 	Title  string
-	// Span is the whole of it, NumberSpan "Pattern 5" or "§4".
-	Span, NumberSpan source.Span
-	TitleSpan        source.Span
+	// NumberSpan covers "Pattern 5" or "§4".
+	NumberSpan source.Span
+	TitleSpan  source.Span
 	// TitleStart is the offset of the title in the block's text.
 	TitleStart int
 	number     int // offset after the number
@@ -148,6 +148,11 @@ func (b *Block) within(start, end int) []*Mention {
 		return sort.Search(len(b.Mentions), func(i int) bool { return b.Mentions[i].Start >= offset })
 	}
 	return b.Mentions[at(start):at(end)]
+}
+
+// ofKind returns the mentions of one kind, leaving out phases.
+func ofKind(mentions []*Mention, kind MentionKind) []*Mention {
+	return source.Filter(mentions, func(m *Mention) bool { return m.Kind == kind && m.Phase != CertainPhase })
 }
 
 // After returns the text that follows the mention in its block.

@@ -1,7 +1,6 @@
 package parse
 
 import (
-	"bytes"
 	"fmt"
 	"sort"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 
-	"atelier/internal/diag"
 	"atelier/internal/source"
 )
 
@@ -28,14 +26,10 @@ func Bytes(path string, content []byte, prefixes ...string) *Document {
 		if content[at] == 0 {
 			what = "appears to be binary"
 		}
-		file := source.NewFile(path, bytes.ToValidUTF8(content[:at:at], nil))
-		d := newDocument(source.NewFile(path, nil))
-		d.Problems = append(d.Problems, &diag.Diagnostic{
-			Rule: "source/invalid-utf8", Severity: diag.Error, File: file,
-			Span:    source.Span{Start: len(file.Text), End: len(file.Text)},
-			Message: fmt.Sprintf("the file %s: byte %d is 0x%02x", what, at, content[at]),
-			Hint:    "save it as UTF-8, or rename it so that it doesn't end in .md",
-		})
+		valid := source.NewFile(path, content[:at])
+		d := Unreadable(path, "source/invalid-utf8", fmt.Sprintf("the file %s: byte %d is 0x%02x", what, at, content[at]),
+			"save it as UTF-8, or rename it so that it doesn't end in .md")
+		d.Problems[0].File, d.Problems[0].Span = valid, source.Span{Start: valid.Size(), End: valid.Size()}
 		return d
 	}
 	return File(source.NewFile(path, content), prefixes...)
@@ -92,7 +86,8 @@ func parseTree(src []byte, body int) (ast.Node, *effort) {
 	reader := text.NewReader(src)
 	reader.Advance(body)
 	pc := parser.NewContext()
-	spent := newEffort(len(src), pc)
+	spent := &effort{left: freeEffort + effortPerByte*len(src), spent: -1}
+	pc.Set(effortKey, spent)
 	return markdown.Parse(reader, parser.WithContext(pc)), spent
 }
 
@@ -117,14 +112,9 @@ func (d *Document) DropTree() { d.tree.Store(nil) }
 func Place(n ast.Node) int {
 	switch n := n.(type) {
 	case *ast.RawHTML:
-		if n.Segments.Len() > 0 {
-			return n.Segments.At(0).Start
-		}
+		return n.Segments.At(0).Start
 	case *ast.HTMLBlock:
-		if n.Lines().Len() > 0 {
-			return n.Lines().At(0).Start
-		}
-		return n.ClosureLine.Start
+		return n.Lines().At(0).Start
 	}
 	return n.Pos()
 }
@@ -190,18 +180,16 @@ func (c *collector) node(n ast.Node, ctx context) {
 		ctx.depth++
 		c.children(n, ctx)
 	case *ast.ListItem:
-		item := &Item{Depth: ctx.depth}
-		c.doc.Items = append(c.doc.Items, item)
-		ctx.item = item
+		ctx.item = &Item{Start: n.Pos(), Depth: ctx.depth}
+		c.doc.Items = append(c.doc.Items, ctx.item)
 		c.children(n, ctx)
-		item.Span = c.extent(n)
 	case *extast.Table:
 		c.table(n, ctx)
 	case *ast.FencedCodeBlock:
 		c.fence(n)
 	case *ast.CodeBlock:
 		c.doc.Fences = append(c.doc.Fences, &Fence{
-			Span: linesSpan(n), TextSpan: linesSpan(n), Text: c.code(n), Section: c.section, Indented: true, Closed: true,
+			Span: linesSpan(n), Text: c.code(n), Section: c.section, Indented: true, Closed: true,
 		})
 	case *ast.HTMLBlock:
 		c.htmlBlock(n)
@@ -239,7 +227,6 @@ func (c *collector) heading(n *ast.Heading, ctx context) {
 		span = source.Span{Start: max(n.Pos(), 0), End: max(n.Pos(), 0)}
 	}
 	s.Block = c.newBlock(HeadingBlock, n, span, ctx)
-	s.Block.Section = s
 	s.Span = span
 	s.Text = s.Block.Prose.Text
 	s.Setext = !atxHeading(c.doc.File.Text, n)
@@ -264,8 +251,8 @@ func atxHeading(src string, n *ast.Heading) bool {
 }
 
 func (c *collector) fence(n *ast.FencedCodeBlock) {
-	f := &Fence{Section: c.section, Text: c.code(n), Closed: fenceClosed(n)}
-	f.TextSpan = linesSpan(n)
+	f := &Fence{Section: c.section, Text: c.code(n)}
+	_, f.Closed = n.Attribute(closedFence)
 	at := max(n.Pos(), 0)
 	f.Span = c.doc.File.LineSpan(c.doc.File.Line(at))
 	f.Span.Start = at
@@ -282,9 +269,6 @@ func (c *collector) fence(n *ast.FencedCodeBlock) {
 		last++
 	}
 	f.Span.End = max(f.Span.End, c.doc.File.LineSpan(last).End)
-	if n.Lines().Len() == 0 {
-		f.TextSpan = source.Span{Start: f.Span.End, End: f.Span.End}
-	}
 	f.Marks = fenceMarks(c.doc.File.Text[f.Span.Start:])
 	for i := range n.Lines().Len() {
 		line := n.Lines().At(i)
@@ -333,8 +317,7 @@ func linesSpan(n ast.Node) source.Span {
 	if lines == nil || lines.Len() == 0 {
 		return source.Span{}
 	}
-	span := source.Span{Start: lines.At(0).Start, End: lines.At(lines.Len() - 1).Stop}
-	return span
+	return source.Span{Start: lines.At(0).Start, End: lines.At(lines.Len() - 1).Stop}
 }
 
 // extent is the source range of a block with its children.
@@ -388,6 +371,7 @@ func (c *collector) finish() {
 		b.Mentions = scanMentions(b, d.prefixes)
 		d.Mentions = append(d.Mentions, b.Mentions...)
 		if !b.Generated {
+			d.coverageClaims(b)
 			loose, tags := b.LooseLinks(d.File)
 			d.Loose, d.Tags = append(d.Loose, loose...), d.Tags+tags
 		}
@@ -404,7 +388,6 @@ func (c *collector) finish() {
 	d.readHeader()
 	d.readDefinitions()
 	d.readRelations()
-	d.readClaims()
 	d.summarize()
 }
 

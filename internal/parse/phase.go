@@ -31,19 +31,12 @@ func (s *scanner) phase(i int, m *Mention) (PhaseCue, string) {
 	words := lastWords(before)
 	last, second := words[0], words[1]
 	switch {
-	case i > 0 && s.found[i-1].Kind == MilestoneMention && (before[s.found[i-1].End:] == " " || before[s.found[i-1].End:] == "/"):
-		return CertainPhase, ""
-	case last == "in" && slices.Contains(phaseVerbs, strings.ToLower(second)):
-		return CertainPhase, ""
-	case last == "from" && strings.HasPrefix(after, " now"):
-		return CertainPhase, ""
-	case strings.ToLower(last) == "this" && slices.Contains(phaseNouns, leadingWord(strings.TrimPrefix(after, " "))):
-		return CertainPhase, ""
-	case strings.ToLower(last) == "phase":
-		return CertainPhase, ""
-	}
-	// A list or a range of phases: "authored in P1 and P2".
-	if m.Previous != nil && m.Previous.Phase == CertainPhase {
+	case i > 0 && s.found[i-1].Kind == MilestoneMention && (before[s.found[i-1].End:] == " " || before[s.found[i-1].End:] == "/"),
+		last == "in" && slices.Contains(phaseVerbs, strings.ToLower(second)),
+		last == "from" && strings.HasPrefix(after, " now"),
+		strings.EqualFold(last, "this") && slices.Contains(phaseNouns, leadingWord(strings.TrimPrefix(after, " "))),
+		strings.EqualFold(last, "phase"),
+		m.Previous != nil && m.Previous.Phase == CertainPhase: // "authored in P1 and P2"
 		return CertainPhase, ""
 	}
 	rest := strings.TrimPrefix(strings.TrimPrefix(after, " "), "(")

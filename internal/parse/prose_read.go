@@ -10,6 +10,7 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 	extast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/util"
 
 	"atelier/internal/source"
 )
@@ -24,9 +25,7 @@ type proseBuilder struct {
 	// pending is a soft break whose form depends on what follows it.
 	pending     bool
 	pendingSpan source.Span
-	pendingCode bool // the break is within a code span
-	last        byte // last byte written, for joining
-	beforeLast  rune // the rune before it
+	pendingCode bool // the break stands within a code span
 	lastInCode  bool
 }
 
@@ -39,9 +38,7 @@ func (c *collector) readProse(block ast.Node) *Prose {
 	}
 	b := &proseBuilder{c: c, src: c.src, whole: c.doc.File.Text, prose: &Prose{pieces: c.pieces[:0]}}
 	b.out.Grow(linesSpan(block).Len())
-	for c := block.FirstChild(); c != nil; c = c.NextSibling() {
-		b.inline(c)
-	}
+	b.children(block)
 	b.flush("")
 	c.pieces, b.prose.pieces = b.prose.pieces, slices.Clone(b.prose.pieces)
 	b.prose.Text = b.out.String()
@@ -68,8 +65,6 @@ func (b *proseBuilder) inline(n ast.Node) {
 		if n.SoftLineBreak() || n.HardLineBreak() {
 			b.lineBreak(n.Segment.Stop, false)
 		}
-	case *ast.String:
-		b.write(string(n.Value), source.Span{})
 	case *ast.CodeSpan:
 		b.codeSpan(n)
 	case *ast.Link:
@@ -85,7 +80,7 @@ func (b *proseBuilder) inline(n ast.Node) {
 		b.c.inlineHTML(n)
 		// A comment or tag within a line isn't text, but some tags break the line.
 		if pieces := b.c.doc.HTML(n); len(pieces) > 0 && pieces[0].Tag != nil && pieces[0].Tag.IsBlock() && b.out.Len() > 0 {
-			if b.flush(" "); b.last != ' ' {
+			if b.flush(" "); !strings.HasSuffix(b.out.String(), " ") {
 				b.c.breaks = append(b.c.breaks, b.out.Len())
 				b.append(" ", pieces[0].Tag.Span)
 			}
@@ -115,11 +110,11 @@ func (b *proseBuilder) codeSpan(n *ast.CodeSpan) {
 		value := b.src[t.Segment.Start:t.Segment.Stop]
 		if bytes.HasSuffix(value, []byte("\n")) {
 			// White space at a line's end is seen by no one.
-			b.code(t.Segment.Start, t.Segment.Start+len(bytes.TrimRight(value, " \t\n")))
+			b.verbatim(t.Segment.Start, t.Segment.Start+len(bytes.TrimRight(value, " \t\n")))
 			b.lineBreak(t.Segment.Stop-1, true)
 			continue
 		}
-		b.code(t.Segment.Start, t.Segment.Stop)
+		b.verbatim(t.Segment.Start, t.Segment.Stop)
 	}
 	b.flush("`")
 	b.prose.Inlines = append(b.prose.Inlines, Inline{Kind: CodeSpan, Start: start, End: b.out.Len()})
@@ -151,7 +146,7 @@ func (b *proseBuilder) text(start, stop int, raw bool) {
 	run := 0
 	for i := 0; i < len(src); {
 		switch {
-		case src[i] == '\\' && i+1 < len(src) && isASCIIPunct(src[i+1]):
+		case src[i] == '\\' && i+1 < len(src) && util.IsPunct(src[i+1]):
 			b.verbatim(start+run, start+i)
 			run = i + 1
 			i += 2
@@ -183,17 +178,11 @@ func entity(src []byte) (int, string) {
 			}
 			return 0, ""
 		}
-		if !isASCIIAlnum(src[i]) && src[i] != '#' {
+		if !util.IsAlphaNumeric(src[i]) && src[i] != '#' {
 			return 0, ""
 		}
 	}
 	return 0, ""
-}
-
-// code writes the text of a code span, in which nothing is resolved.
-func (b *proseBuilder) code(start, stop int) {
-	b.verbatim(start, stop)
-	b.lastInCode = true
 }
 
 func (b *proseBuilder) verbatim(start, stop int) {
@@ -249,13 +238,6 @@ func (b *proseBuilder) append(value string, at source.Span) {
 		b.prose.pieces = append(b.prose.pieces, next)
 	}
 	b.out.WriteString(value)
-	_, n := utf8.DecodeLastRuneInString(value)
-	if len(value) > n {
-		b.beforeLast, _ = utf8.DecodeLastRuneInString(value[:len(value)-n])
-	} else {
-		b.beforeLast = rune(b.last)
-	}
-	b.last = value[len(value)-1]
 	b.lastInCode = false
 }
 
@@ -277,11 +259,9 @@ func (b *proseBuilder) flush(next string) {
 		return
 	}
 	b.pending = false
-	joins := (b.last == '-' || b.last == '/') && b.out.Len() > 0
-	if joins && b.pendingCode {
-		joins = b.beforeLast != ' ' && b.beforeLast != 0
-	} else if joins {
-		joins = !b.lastInCode && joinsWords(b.beforeLast, b.last, next)
+	joins := !b.lastInCode && JoinsLines(b.out.String(), next)
+	if b.pendingCode {
+		joins = JoinsCode(b.out.String())
 	}
 	if joins || next == "" {
 		return
@@ -292,12 +272,14 @@ func (b *proseBuilder) flush(next string) {
 // JoinsLines reports whether two lines of running text read as one word where
 // they meet: before is the end of the first, after the start of the second.
 func JoinsLines(before, after string) bool {
-	if before == "" {
+	hyphen := strings.HasSuffix(before, "-")
+	if !hyphen && !strings.HasSuffix(before, "/") {
 		return false
 	}
-	last := before[len(before)-1]
 	r, _ := utf8.DecodeLastRuneInString(before[:len(before)-1])
-	return joinsWords(r, last, after)
+	word, _, _ := strings.Cut(after, " ")
+	suspended := hyphen && (word == "and" || word == "or" || word == "to" || word == "nor") // "pre- and post-"
+	return unicode.IsLetter(r) && !suspended
 }
 
 // JoinsCode is the same for two lines of a code span, where any hyphen or slash
@@ -308,30 +290,4 @@ func JoinsCode(before string) bool {
 	}
 	last := before[len(before)-1]
 	return (last == '-' || last == '/') && before[len(before)-2] != ' '
-}
-
-func joinsWords(beforeLast rune, last byte, next string) bool {
-	return (last == '-' || last == '/') && unicode.IsLetter(beforeLast) && !hangingHyphen(last, next)
-}
-
-// hangingHyphen reports whether a hyphen at a line's end belongs to a
-// suspended compound ("pre- and post-"), told by the word that follows.
-func hangingHyphen(last byte, next string) bool {
-	if last != '-' {
-		return false
-	}
-	word, _, _ := strings.Cut(next, " ")
-	switch word {
-	case "and", "or", "to", "nor":
-		return true
-	}
-	return false
-}
-
-func isASCIIPunct(c byte) bool {
-	return c >= '!' && c <= '/' || c >= ':' && c <= '@' || c >= '[' && c <= '`' || c >= '{' && c <= '~'
-}
-
-func isASCIIAlnum(c byte) bool {
-	return c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/yuin/goldmark/util"
 )
 
 // scanMentions finds the mentions of a block in one pass over its text. Ids with one of the prefixes name
@@ -35,10 +37,7 @@ type scanner struct {
 	found    []*Mention
 }
 
-func (s *scanner) add(m *Mention) *Mention {
-	s.found = append(s.found, m)
-	return m
-}
+func (s *scanner) add(m *Mention) { s.found = append(s.found, m) }
 
 // prose reads running text up to limit. Every mention has a digit or a slash, so it skips
 // the words without one.
@@ -60,7 +59,7 @@ func (s *scanner) prose(limit int) {
 // token reads one token of running text that ends at limit at the latest.
 func (s *scanner) token(limit int) {
 	c := s.text[s.at]
-	if !isASCIIAlnum(c) {
+	if !util.IsAlphaNumeric(c) {
 		if c < utf8.RuneSelf {
 			s.at++
 			return
@@ -80,7 +79,7 @@ func (s *scanner) token(limit int) {
 	case c == 'v' && s.milestone(limit):
 	case c >= 'A' && c <= 'Z' && s.id(limit):
 	case c == 'P' && s.barePattern(limit):
-	case (c >= 'a' && c <= 'z' || c >= '0' && c <= '9') && s.barePath(limit):
+	case isLowerAlnum(c) && s.barePath(limit):
 	}
 	if s.at == start {
 		s.skipWord(limit)
@@ -136,29 +135,16 @@ func (s *scanner) numbered(limit int, inCode bool) bool {
 		kind = CoreMention
 	}
 	m := &Mention{Kind: kind, Start: s.at, End: end, Number: number, InCode: inCode}
-	if end < len(s.text) {
-		switch r, n := utf8.DecodeRuneInString(s.text[end:]); {
-		case wordRune(r):
-			return false
-		case r == '.' && end+n < len(s.text) && isASCIIAlnum(s.text[end+n]):
-			return false
-		case r == '-' && end+n < len(s.text):
-			next := s.text[end+n]
-			if next == s.text[s.at] && end+n+1 < len(s.text) && isDigit(s.text[end+n+1]) {
-				break // a range, C1-C8
-			}
-			if isASCIIAlnum(next) {
-				if kind == CoreMention || !participle(s.text[end+n:]) {
-					return false
-				}
-				m.Phase = CertainPhase
-			}
-		case r == '/' && end+n < len(s.text) && isASCIIAlnum(s.text[end+n]):
-			next := s.text[end+n]
-			if next != 'P' && next != 'C' || end+n+1 >= len(s.text) || !isDigit(s.text[end+n+1]) {
-				return false
-			}
-		}
+	switch rest := s.text[end:]; {
+	case startsInWord(rest, ""):
+		return false
+	case len(rest) < 2 || !util.IsAlphaNumeric(rest[1]):
+	case rest[0] == '/' && startsNumbered(rest[1:], "PC"): // a list, P5/P10
+	case rest[0] == '-' && startsNumbered(rest[1:], s.text[s.at:s.at+1]): // a range, C1-C8
+	case rest[0] == '-' && kind == PrincipleMention && participle(rest[1:]):
+		m.Phase = CertainPhase
+	case rest[0] == '/' || rest[0] == '-' || rest[0] == '.':
+		return false
 	}
 	s.add(m)
 	s.at = end
@@ -274,16 +260,11 @@ func (s *scanner) barePattern(limit int) bool {
 	if start > 0 && s.text[start-1] == '/' {
 		return false // the end of a path, which the pattern qualifies
 	}
-	m := &Mention{Kind: BarePattern, Start: start, End: s.at + len("Pattern ") + numberLength(s.text[s.at+len("Pattern "):]), Number: q.Number, Domain: word, Pattern: q}
+	m := &Mention{Kind: BarePattern, Start: start, End: q.number, Number: q.Number, Domain: word, Pattern: q}
 	s.finishQualifier(q, s.at)
 	s.add(m)
 	s.at = m.End
 	return true
-}
-
-func numberLength(s string) int {
-	end, _ := digits(s, 0, len(s))
-	return end
 }
 
 // barePath reads a lower-case path with at least one slash.
@@ -292,34 +273,22 @@ func (s *scanner) barePath(limit int) bool {
 		return false
 	}
 	end := s.at
-	slashes := 0
-	for end < limit {
-		c := s.text[end]
-		if c >= 'a' && c <= 'z' || isDigit(c) {
-			end++
-			continue
+	for ; end < limit; end++ {
+		joins := (s.text[end] == '-' || s.text[end] == '/') && end+1 < limit && isLowerAlnum(s.text[end+1])
+		if !joins && !isLowerAlnum(s.text[end]) {
+			break
 		}
-		if (c == '-' || c == '/') && end+1 < limit && (s.text[end+1] >= 'a' && s.text[end+1] <= 'z' || isDigit(s.text[end+1])) {
-			if c == '/' {
-				slashes++
-			}
-			end++
-			continue
-		}
-		break
 	}
-	if slashes == 0 {
+	if !strings.Contains(s.text[s.at:end], "/") {
 		s.at = max(end, s.at+1)
 		return true
 	}
-	if rest := s.text[end:limit]; strings.HasPrefix(rest, ".md") && (len(rest) == 3 || !isASCIIAlnum(rest[3])) {
+	if rest := s.text[end:limit]; strings.HasPrefix(rest, ".md") && (len(rest) == 3 || !util.IsAlphaNumeric(rest[3])) {
 		end += 3
 	}
-	if startsInWord(s.text[end:], "@") {
-		s.at = end
-		return true
+	if !startsInWord(s.text[end:], "@") {
+		s.add(&Mention{Kind: BareMention, Start: s.at, End: end, Path: s.text[s.at:end]})
 	}
-	s.add(&Mention{Kind: BareMention, Start: s.at, End: end, Path: s.text[s.at:end]})
 	s.at = end
 	return true
 }
@@ -358,6 +327,13 @@ func digits(s string, at, limit int) (end, number int) {
 	return at, number
 }
 
+// skip returns the first offset, starting from at, whose character isn't in chars.
+func skip(text string, at int, chars string) int {
+	return len(text) - len(strings.TrimLeft(text[at:], chars))
+}
+
+func isLowerAlnum(c byte) bool { return c >= 'a' && c <= 'z' || isDigit(c) }
+
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
 // link joins the mentions of a block into lists, finds the domains before them
@@ -365,9 +341,7 @@ func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 func (s *scanner) link() {
 	var last *Mention
 	for i, m := range s.found {
-		switch m.Kind {
-		case PrincipleMention, CoreMention:
-		default:
+		if m.Kind != PrincipleMention && m.Kind != CoreMention {
 			last = nil
 			continue
 		}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/yuin/goldmark/util"
 )
 
 // Sentences are the sentences of the prose, found when they are first asked for.
@@ -89,7 +91,7 @@ var abbreviations = []string{"e.g", "i.e", "vs", "cf", "resp"}
 func abbreviates(before string) bool {
 	for _, a := range abbreviations {
 		if rest, ok := strings.CutSuffix(before, a); ok {
-			return rest == "" || !isASCIIAlnum(rest[len(rest)-1])
+			return rest == "" || !util.IsAlphaNumeric(rest[len(rest)-1])
 		}
 	}
 	return false

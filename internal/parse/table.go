@@ -16,7 +16,7 @@ import (
 // table reads a table. GFM also reads text directly below a table as rows. Such text is read
 // as paragraphs here, because that is what its author meant.
 func (c *collector) table(n *extast.Table, ctx context) {
-	t := &Table{Section: c.section, Item: ctx.item, Quote: ctx.quote}
+	t := &Table{Section: c.section}
 	c.doc.Tables = append(c.doc.Tables, t)
 	for node := n.FirstChild(); node != nil; node = node.NextSibling() {
 		row := c.tableRow(t, node)

@@ -43,13 +43,13 @@ var markdownFaults = []Operator{
 		return out
 	})},
 	{"markdown/broken-table", eachTable(func(d *corpus.Document, t *parse.Table) []Mutant {
-		if t.Item != nil || t.Quote > 0 || len(t.Rows) == 0 || len(t.Header) < 2 {
+		if t.Header[0].Item != nil || t.Header[0].Quote > 0 || len(t.Rows) == 0 || len(t.Header) < 2 {
 			return nil
 		}
 		return []Mutant{at(replace(d, line(d, t.Head.End+1), ""), t.Head.Start)}
 	})},
 	{"markdown/broken-table", eachTable(func(d *corpus.Document, t *parse.Table) []Mutant {
-		if t.Item != nil || t.Quote > 0 || len(t.Rows) < 2 {
+		if t.Header[0].Item != nil || t.Header[0].Quote > 0 || len(t.Rows) < 2 {
 			return nil
 		}
 		last := t.Rows[len(t.Rows)-1].Span.Start
@@ -67,20 +67,20 @@ var markdownFaults = []Operator{
 	})},
 	{"markdown/broken-table", eachTable(func(d *corpus.Document, t *parse.Table) []Mutant {
 		delimiter := d.File.LineSpan(d.File.Line(t.Span.Start) + 1)
-		if !strings.HasSuffix(d.File.Slice(delimiter), "|") || t.Item != nil || t.Quote > 0 {
+		if !strings.HasSuffix(d.File.Slice(delimiter), "|") || t.Header[0].Item != nil || t.Header[0].Quote > 0 {
 			return nil
 		}
 		return []Mutant{at(insert(d, delimiter.End, "---|", ""), delimiter.Start)}
 	})},
 	{"markdown/broken-table", eachTable(func(d *corpus.Document, t *parse.Table) []Mutant {
-		if t.Item != nil || t.Quote > 0 {
+		if t.Header[0].Item != nil || t.Header[0].Quote > 0 {
 			return nil
 		}
 		end := min(t.Span.End+1, len(d.File.Text))
 		return []Mutant{insert(d, end, "Words glued under the table.\n", "Words")}
 	})},
 	{"markdown/broken-table", eachTable(func(d *corpus.Document, t *parse.Table) []Mutant {
-		if t.Item != nil || t.Quote > 0 || len(t.Rows) < 3 {
+		if t.Header[0].Item != nil || t.Header[0].Quote > 0 || len(t.Rows) < 3 {
 			return nil
 		}
 		last := t.Rows[len(t.Rows)-1].Span.Start

@@ -145,7 +145,7 @@ func referenceLinks(d *corpus.Document) []edit {
 	var out []edit
 	var definitions strings.Builder
 	for i, l := range d.Links {
-		if l.Generated || l.Kind == parse.ReferenceLink || l.Kind == parse.AutoLink || l.Span.Len() == 0 {
+		if l.Generated || l.Label != "" || l.Kind == parse.AutoLink || l.Span.Len() == 0 {
 			continue
 		}
 		open := strings.LastIndexByte(d.File.Text[:l.Span.Start], '(')
@@ -173,7 +173,7 @@ func stars(d *corpus.Document) []edit {
 	fixed := untouchable(d)
 	var out []edit
 	for _, item := range d.Items {
-		at := item.Span.Start
+		at := item.Start
 		if at >= len(d.File.Text) || accidental[at] || fixed[d.File.Line(at)] {
 			continue
 		}
@@ -252,7 +252,7 @@ func tables(padded bool) func(*corpus.Document) []edit {
 	return func(d *corpus.Document) []edit {
 		var out []edit
 		for _, t := range d.Tables {
-			if t.Generated || t.Item != nil || t.Quote > 0 || len(t.Rows) == 0 || cutsCode(d, t) {
+			if t.Generated || t.Header[0].Item != nil || t.Header[0].Quote > 0 || len(t.Rows) == 0 || cutsCode(d, t) {
 				continue
 			}
 			out = append(out, edit{t.Span, realigned(d.File.Slice(t.Span), padded)})
