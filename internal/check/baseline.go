@@ -17,8 +17,7 @@ import (
 // BaselineFile is the default name of a baseline, in the corpus root.
 const BaselineFile = ".atelier-baseline.json"
 
-// A Baseline accepts findings that a corpus had when it adopted the check. An
-// entry is a fingerprint, never a line.
+// A Baseline lists accepted findings. It identifies them by fingerprint, not by line.
 type Baseline struct {
 	Entries []BaselineEntry
 	// File is the text it was read from.
@@ -50,7 +49,7 @@ func ReadBaseline(name string, content []byte) (*Baseline, error) {
 			return nil, fmt.Errorf("%s:%d: unresolved merge conflict; keep both sides, then run atelier baseline prune", name, number+1)
 		}
 	}
-	// Someone who keeps the entries of both sides of a merge may miss a comma.
+	// Keeping both sides of a merge conflict often leaves a missing or extra comma.
 	text := missingComma.ReplaceAllString(file.Text, "},$1{")
 	text = lastComma.ReplaceAllString(text, "}$1]")
 	at, err := source.InvalidJSON(strings.TrimRight(text, " \t\n"))
@@ -79,7 +78,7 @@ var (
 	lastComma    = regexp.MustCompile(`\},(\s*)\]`)
 )
 
-// NewBaseline accepts findings.
+// NewBaseline returns a baseline that accepts the given findings.
 func NewBaseline(ds []*diag.Diagnostic, fingerprints []string) *Baseline {
 	b := &Baseline{Entries: []BaselineEntry{}}
 	for i, d := range ds {
@@ -91,8 +90,7 @@ func NewBaseline(ds []*diag.Diagnostic, fingerprints []string) *Baseline {
 	return b
 }
 
-// Encode is the file of a baseline: sorted, an entry a line, so that two
-// branches merge.
+// Encode returns the baseline as JSON, with one entry per line so that it merges well.
 func (b *Baseline) Encode() ([]byte, error) {
 	var out bytes.Buffer
 	out.WriteString("{\"schema\": 1, \"findings\": [")
@@ -116,11 +114,10 @@ func (b *Baseline) Encode() ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// ErrNoBaseline says that there is no baseline file.
+// ErrNoBaseline means that there is no baseline file.
 var ErrNoBaseline = errors.New("there is no baseline")
 
-// rename gives each entry with the old name of a rule the current name and fingerprint
-// of the finding that it accepts.
+// rename updates the rule and fingerprint of entries that use a rule's old name.
 func (b *Baseline) rename(c *corpus.Corpus, ds []*diag.Diagnostic, fingerprints []string) {
 	current := map[string]map[string]string{} // old name -> old fingerprint -> current one
 	for i, e := range b.Entries {
@@ -174,7 +171,7 @@ func (b *Baseline) accept(ds []*diag.Diagnostic, fingerprints []string) map[*dia
 	return accepted
 }
 
-// Prune is the baseline without its stale entries, and each of the others once.
+// Prune returns the baseline without stale or duplicate entries.
 func (b *Baseline) Prune() *Baseline {
 	pruned := &Baseline{Entries: []BaselineEntry{}}
 	kept := map[string]bool{}
@@ -187,7 +184,7 @@ func (b *Baseline) Prune() *Baseline {
 	return pruned
 }
 
-// Stale are the entries that no finding matches, with their places in the file.
+// Stale returns the entries that no finding matches, with their places in the file.
 func (b *Baseline) Stale() (entries []BaselineEntry, spans []source.Span) {
 	places := map[string]source.Span{}
 	for _, e := range b.Entries {
@@ -195,7 +192,7 @@ func (b *Baseline) Stale() (entries []BaselineEntry, spans []source.Span) {
 			places[e.Fingerprint] = source.Span{}
 		}
 	}
-	at := 0 // each text between two quotes, with them
+	at := 0 // offset of the text between two quotes
 	for text := range strings.SplitSeq(b.File.Text, `"`) {
 		if place, stale := places[text]; stale && place.Len() == 0 && at > 0 {
 			places[text] = source.Span{Start: at - 1, End: at + len(text) + 1}

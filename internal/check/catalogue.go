@@ -11,9 +11,8 @@ import (
 	"atelier/internal/source"
 )
 
-// Select returns the rules that names or groups choose, or all rules if none is given.
-// An unknown name is an error that offers the nearest one. An old name means the
-// current rule, and ignoring a rule that was removed has no effect.
+// Select returns the selected rules and groups (all by default), minus the ignored ones. Old names
+// still work, and unknown names are errors. Ignoring a removed rule has no effect.
 func Select(rules []*Rule, selected, ignored []string) ([]*Rule, error) {
 	chosen, err := currentNames(rules, selected)
 	if err != nil {
@@ -32,7 +31,7 @@ func Select(rules []*Rule, selected, ignored []string) ([]*Rule, error) {
 	}), nil
 }
 
-// currentNames are the current names of rules and groups, "" for each that was removed.
+// currentNames maps rule and group names to their current names, or to "" if they were removed.
 func currentNames(rules []*Rule, names []string) ([]string, error) {
 	out := make([]string, len(names))
 	for i, name := range names {
@@ -44,7 +43,7 @@ func currentNames(rules []*Rule, names []string) ([]string, error) {
 	return out, nil
 }
 
-// KnownNames are the names of rules and groups, for reading a configuration.
+// KnownNames returns the names of rules and groups, for reading a configuration.
 func KnownNames(rules []*Rule) config.Known {
 	return config.Known{Rules: ruleNames(rules), Current: Current, DidYouMean: DidYouMean}
 }
@@ -64,8 +63,7 @@ func ruleNames(rules []*Rule) []string {
 	return names
 }
 
-// DidYouMean is "; did you mean X?" with the candidate nearest to name, or ""
-// where none comes near.
+// DidYouMean returns "; did you mean X?" for the closest candidate, or "" if none is close.
 func DidYouMean(name string, candidates []string) string {
 	if near := Nearest(name, candidates); near != "" {
 		return fmt.Sprintf("; did you mean %q?", near)
@@ -73,8 +71,8 @@ func DidYouMean(name string, candidates []string) string {
 	return ""
 }
 
-// Nearest is the candidate within a third of name's letters in edits, or "". Of
-// a short name two letters may differ, but never all.
+// Nearest returns the closest candidate, or "". Up to a third of the letters may differ. In a short
+// name, two may differ, but never all.
 func Nearest(name string, candidates []string) string {
 	letters := utf8.RuneCountInString(name)
 	best, bound := "", min(max(2, letters/3)+1, letters)

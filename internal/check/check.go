@@ -1,5 +1,5 @@
-// Package check runs rules over a linked corpus. A rule is a value with a name, a page, and a
-// function. It reads the corpus and reports through its [Pass].
+// Package check runs rules over a linked corpus. A rule has a name, a page, and a function that
+// reads the corpus and reports findings through a [Pass].
 package check
 
 import (
@@ -16,18 +16,17 @@ import (
 	"atelier/internal/source"
 )
 
-// A Rule finds one kind of fault.
+// A Rule finds one kind of mistake.
 type Rule struct {
 	// Name is "group/what-it-flags". It is never reused for something else.
 	Name string
-	// Severity is that of its findings, unless a finding says otherwise.
+	// Severity is the default severity of the rule's findings.
 	Severity diag.Severity
 	// Tier says which errors withhold the findings.
 	Tier diag.Tier
-	// Summary is one sentence, lower case, without a full stop.
+	// Summary is one lowercase sentence without a period.
 	Summary string
-	// Page is the Markdown that explain, SARIF and the site show. It is set
-	// from the page file of the same name.
+	// Page is the Markdown documentation that explain, SARIF, and the site show.
 	Page string
 	// Part looks at one part of the corpus at a time, while its documents have their text: see
 	// [corpus.Corpus.Whole]. Run looks at the whole corpus, after all parts. A rule has one of
@@ -36,15 +35,13 @@ type Rule struct {
 	// Late rules run after the others and see what comments silenced; Last
 	// ones run after those and see what the baseline accepts.
 	Late, Last bool
-	// Syntax says that the rule judges text by the syntax of GitHub's Markdown, as all
-	// rules of the group "markdown" do.
+	// Syntax marks a rule that assumes GitHub's Markdown syntax, like the "markdown" group.
 	Syntax bool
-	// Guess says that the rule guesses what the author meant, which is often wrong in trees
-	// without domains.
+	// Guess marks a heuristic rule, which is often wrong in trees without domains.
 	Guess bool
 }
 
-// Group is the part of the name before the slash.
+// Group returns the part of the name before the slash.
 func (r *Rule) Group() string {
 	group, _, _ := strings.Cut(r.Name, "/")
 	return group
@@ -54,8 +51,7 @@ func (r *Rule) Group() string {
 type Pass struct {
 	Corpus *corpus.Corpus
 	Config *config.Config
-	// Rules are the whole catalogue; for a late rule, those whose findings
-	// are wanted.
+	// Rules lists all rules. For a late rule, it lists only the enabled ones.
 	Rules []*Rule
 	// Baseline is the baseline of the run, or nil; late rules read it.
 	Baseline  *Baseline
@@ -69,33 +65,32 @@ type Pass struct {
 	sharedByAll *sync.Map
 }
 
-// Shared is what several rules derive from the corpus alone, made once in a run
-// for all of them. Its type is its key. Rules must not change it.
+// Shared computes a value once and caches it by type for all rules. Rules must not change it.
 func Shared[T any](p *Pass, derive func(*corpus.Corpus) T) T {
 	once := sync.OnceValue(func() any { return derive(p.Corpus) })
 	first, _ := p.shared.LoadOrStore(reflect.TypeFor[T](), once)
 	return first.(func() any)().(T)
 }
 
-// SharedByAll is what rules derive from the whole corpus, made once for all parts. When the first
-// part needs it, other domains aren't loaded: see [corpus.Corpus.Whole].
+// SharedByAll is like [Shared], but computes the value from the whole corpus, once for all parts.
+// Other domains may not be loaded yet: see [corpus.Corpus.Whole].
 func SharedByAll[T any](p *Pass, derive func(*corpus.Corpus) T) T {
 	once := sync.OnceValue(func() any { return derive(p.Corpus.Whole()) })
 	first, _ := p.sharedByAll.LoadOrStore(reflect.TypeFor[T](), once)
 	return first.(func() any)().(T)
 }
 
-// Known reports whether the catalogue has a rule of that name.
+// Known reports whether the catalogue has a rule with that name.
 func (p *Pass) Known(name string) bool {
 	return slices.ContainsFunc(p.catalogue, func(r *Rule) bool { return r.Name == name })
 }
 
-// Ran reports whether a rule of that name is among Rules.
+// Ran reports whether a rule with that name is among Rules.
 func (p *Pass) Ran(name string) bool {
 	return slices.ContainsFunc(p.Rules, func(r *Rule) bool { return r.Name == name })
 }
 
-// Silences reports, to a late rule, whether a comment silenced any finding.
+// Silences reports whether a comment silenced any finding. Only late rules can use it.
 func (p *Pass) Silences(ig *parse.Ignore) bool { return p.used[ig] }
 
 // Name returns the name of the rule.
@@ -117,16 +112,15 @@ func (p *Pass) Report(d *diag.Diagnostic) {
 		d.Severity = diag.Info
 	}
 	if p.Corpus.IsPart() {
-		d.Target = strings.Clone(d.Target) // often a part of the text, which would stay in memory
+		d.Target = strings.Clone(d.Target) // a substring would keep the whole text in memory
 	}
 	p.found = append(p.found, d)
 }
 
-// ofTests is the path of a file that tests read. It may be wrong on purpose.
+// ofTests matches the paths of test fixtures, which may be wrong on purpose.
 var ofTests = regexp.MustCompile(`(?:^|/)(?:tests?|__tests__|testdata|fixtures|__fixtures__)/`)
 
-// doubts reports whether a finding in a tree without domains may be wrong: the document is
-// for tests, or MkDocs reads it, whose Markdown isn't that of GitHub.
+// doubts reports whether a finding in a tree without domains may be a false positive.
 func (p *Pass) doubts(d *diag.Diagnostic) bool {
 	if p.Corpus.HoldsDomains() {
 		return false
@@ -166,10 +160,10 @@ func Kept[T any](p *Pass) []T {
 
 // An Inspection collects what rules find in the parts of a corpus.
 type Inspection struct {
-	// Unnamed says that nobody needs the fingerprints of the findings.
+	// Unnamed skips computing fingerprints.
 	Unnamed bool
-	// CountInfos says that nobody reads the infos. If they are also Unnamed, they lose their
-	// texts, which saves much memory in a large corpus.
+	// CountInfos means that infos are only counted. With Unnamed, their text is dropped to save
+	// memory.
 	CountInfos bool
 
 	rules     []*Rule
@@ -179,8 +173,8 @@ type Inspection struct {
 	kept      map[*Rule][]kept
 }
 
-// Inspect starts an inspection. Its method Part is that of a [corpus.Loader]. cancelled may be
-// nil; once it says yes no more rules run, and the outcome means nothing.
+// Inspect starts an inspection. Pass its Part method to a [corpus.Loader]. The optional function
+// works like [Options.Cancelled].
 func Inspect(rules []*Rule, cancelled func() bool) *Inspection {
 	return &Inspection{rules: rules, cancelled: cancelled, found: map[*Rule][]*diag.Diagnostic{}, kept: map[*Rule][]kept{}}
 }
@@ -212,7 +206,7 @@ func (in *Inspection) run(c *corpus.Corpus, rules []*Rule, pattern *Pass) []*dia
 	return found
 }
 
-// each runs a function of each rule that has it, in parallel. Each gets a copy of the pattern.
+// each runs one function of every rule in parallel, each with its own copy of pattern.
 func (in *Inspection) each(c *corpus.Corpus, rules []*Rule, pattern *Pass, function func(*Rule) func(*Pass)) {
 	pattern.Corpus, pattern.Config, pattern.shared, pattern.sharedByAll = c, c.Config, new(sync.Map), &in.shared
 	passes := make([]Pass, len(rules))

@@ -14,20 +14,18 @@ import (
 	"atelier/internal/source"
 )
 
-// Fingerprints identifies findings across revisions. A fingerprint covers the rule, the path,
-// the text of the block, the target, and the order among otherwise equal findings. Lines are no
-// part of it, nor is how the block is wrapped.
+// Fingerprints identifies findings across revisions. A fingerprint covers the rule, path, block
+// text, target, and position among identical findings. Line numbers and wrapping don't affect it.
 func Fingerprints(c *corpus.Corpus, ds []*diag.Diagnostic) []string {
 	return FingerprintsAs(c, ds, nil)
 }
 
-// FingerprintsAs are the fingerprints that findings have under other paths: those
-// that files had in another revision, by the path that they have now.
+// FingerprintsAs is like [Fingerprints], but before maps renamed files to their old paths.
 func FingerprintsAs(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]string) []string {
 	setPassages(c, ds)
 	out := make([]string, len(ds))
 	ordinals := map[[sha256.Size]byte]int{}
-	// A passage may be long and hold many findings: it is hashed once for each rule.
+	// A long passage can have many findings, so hash it once per rule.
 	type start struct {
 		rule, path string
 		passage    *string
@@ -51,8 +49,7 @@ func FingerprintsAs(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]s
 	return out
 }
 
-// setPassages gives findings the text that they stand in: a paragraph, heading, or cell, or, for
-// one in no block, its line.
+// setPassages stores in each finding the text of its block, or else of its line.
 func setPassages(c *corpus.Corpus, ds []*diag.Diagnostic) {
 	texts := map[*parse.Block]*string{}
 	for _, d := range ds {
@@ -73,8 +70,7 @@ func setPassages(c *corpus.Corpus, ds []*diag.Diagnostic) {
 	}
 }
 
-// blockOf is the block that a finding starts in, or nil. A finding at a list marker uses the
-// block of the item that follows.
+// blockOf returns a finding's block, or nil. A finding at a list marker gets the item's block.
 func blockOf(c *corpus.Corpus, d *diag.Diagnostic) *parse.Block {
 	doc := c.Document(d.File.Path)
 	if doc == nil {

@@ -11,23 +11,20 @@ import (
 	"atelier/internal/diag"
 )
 
-// maxRounds bounds how often fixes are applied: a fix may make room for
-// another, and two rules that undo each other must not run for ever.
+// maxRounds limits the rounds of fixes, in case two rules undo each other's changes.
 const maxRounds = 10
 
 // A Fixed is a tree after its safe fixes.
 type Fixed struct {
-	// Files are the new contents by path, of the files that changed, and Before
-	// what these files contained when they were read.
+	// Files and Before contain the new and old content of each changed file, by path.
 	Files, Before map[string][]byte
-	// Corpus and Outcome are those of the tree after the fixes.
+	// Corpus and Outcome describe the tree after the fixes.
 	Corpus  *corpus.Corpus
 	Outcome Outcome
 }
 
-// Fix applies the safe fixes of a tree in memory, round after round until none is left. In each
-// round, wanted selects the findings to fix by index. Findings that a baseline accepts are left
-// alone.
+// Fix applies safe fixes in memory until none are left. In each round, wanted selects the findings
+// to fix by index. Findings in the baseline are left alone.
 func Fix(ctx context.Context, fsys fs.FS, cfg *config.Config, all []*Rule, o Options, wanted func(*corpus.Corpus, Outcome) func(i int) bool) (*Fixed, error) {
 	f := &Fixed{Files: map[string][]byte{}, Before: map[string][]byte{}}
 	loader := corpus.Loader{Edited: f.Files}
@@ -54,8 +51,8 @@ func Fix(ctx context.Context, fsys fs.FS, cfg *config.Config, all []*Rule, o Opt
 	}
 }
 
-// safeEdits are the edits of safe fixes by path. The edits of a fix are made
-// together or not at all: a fix that meets another one waits for the next round.
+// safeEdits returns the edits of safe fixes by path. A fix that overlaps another one waits for the
+// next round, so that no fix is applied partially.
 func safeEdits(out Outcome, wanted func(i int) bool) map[string][]diag.Edit {
 	edits := map[string][]diag.Edit{}
 	for i, d := range out.Diagnostics {
@@ -71,7 +68,7 @@ func safeEdits(out Outcome, wanted func(i int) bool) map[string][]diag.Edit {
 	return edits
 }
 
-// meets reports whether an edit overlaps one that is chosen already.
+// meets reports whether any of the edits overlaps a chosen one.
 func meets(chosen map[string][]diag.Edit, edits []diag.Edit) bool {
 	for _, e := range edits {
 		for _, other := range chosen[e.File.Path] {

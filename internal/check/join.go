@@ -8,9 +8,8 @@ import (
 	"atelier/internal/source"
 )
 
-// Joined is the outcome as it is shown: the findings of one group are one finding, with
-// the others as related places. Comments, the baseline, fixes and the comparison with
-// another revision use the single findings, because each may concern some places only.
+// Joined merges each group of findings into one finding with related locations, for display.
+// Suppressions, baselines, and fixes need the separate findings.
 func (out Outcome) Joined() Outcome {
 	groups := map[string][]*diag.Diagnostic{}
 	key := func(d *diag.Diagnostic) string { return d.Rule + "\x00" + d.Group }
@@ -35,7 +34,7 @@ func (out Outcome) Joined() Outcome {
 	return joined
 }
 
-// lead is the finding at which a group is shown: the first in the file with the
+// lead returns the finding at which a group is shown: the first in the file with the
 // definition, which the author probably has open, or else the first.
 func lead(group []*diag.Diagnostic) *diag.Diagnostic {
 	for _, d := range group {
@@ -46,10 +45,10 @@ func lead(group []*diag.Diagnostic) *diag.Diagnostic {
 	return group[0]
 }
 
-// mostPlaces is the most places that one finding lists. The message counts all.
+// mostPlaces limits the locations that a finding lists. The message still counts them all.
 const mostPlaces = 1000
 
-// join is the first finding with the places of the others.
+// join returns a copy of first with the locations of the other findings.
 func join(first *diag.Diagnostic, group []*diag.Diagnostic) *diag.Diagnostic {
 	d := *first
 	d.Message += " (and " + source.Count(len(group)-1, "more place") + ")"
@@ -68,7 +67,7 @@ func join(first *diag.Diagnostic, group []*diag.Diagnostic) *diag.Diagnostic {
 	return &d
 }
 
-// joinFixes is the fix of all places that have one, nil if none has.
+// joinFixes merges the fixes of a group. It returns nil if there aren't any.
 func joinFixes(group []*diag.Diagnostic) *diag.Fix {
 	fix := &diag.Fix{Safe: true}
 	places := 0

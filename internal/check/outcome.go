@@ -11,11 +11,10 @@ import (
 	"atelier/internal/source"
 )
 
-// An Outcome is what a check found, after configuration and comments have had
-// their say.
+// An Outcome contains the findings of a check, with the configuration and suppressions applied.
 type Outcome struct {
 	Diagnostics []*diag.Diagnostic
-	// Fingerprints are those of Diagnostics.
+	// Fingerprints has one entry for each of the Diagnostics.
 	Fingerprints []string
 	// Suppressed are the findings that a comment silences, with its reason.
 	Suppressed []Suppressed
@@ -23,41 +22,36 @@ type Outcome struct {
 	Baselined map[*diag.Diagnostic]bool
 }
 
-// Options are the choices of a check.
+// Options configure a check.
 type Options struct {
-	// Chosen are the rules whose findings are wanted; nil wants all.
+	// Chosen lists the rules to report, or is nil for all rules.
 	Chosen []*Rule
 	// Baseline accepts findings; it may be nil.
 	Baseline *Baseline
-	// Known, if it is set, tells the findings that are not shown because they were there
-	// before a change.
+	// Known, if set, returns the findings to hide because they existed before a change.
 	Known func(*corpus.Corpus, []*diag.Diagnostic) map[*diag.Diagnostic]bool
-	// Withheld asks for the findings that follow from others as well.
+	// Withheld includes findings that are caused by other findings.
 	Withheld bool
-	// Cancelled, where it is set, is asked before each rule. Once it says yes
-	// no more rules run, and the outcome means nothing.
+	// Cancelled, if set, is called before each rule. If it returns true, discard the outcome.
 	Cancelled func() bool
 }
 
 // A Suppressed finding is one that a comment in its document silences.
 type Suppressed struct {
 	*diag.Diagnostic
-	// Reason is what the comment says.
 	Reason string
 }
 
-// Check runs rules over a corpus. All of them run, so that what is withheld
-// does not depend on what is shown. The configuration takes findings out and
-// changes severities, comments silence what they name, and the baseline marks
-// what it accepts. None of these findings withholds others.
+// Check runs all rules over a corpus, so that withholding doesn't depend on which are chosen. It
+// then applies the configuration, suppression comments, and the baseline. A finding that is
+// ignored, suppressed, or accepted doesn't withhold others.
 func Check(c *corpus.Corpus, all []*Rule, o Options) Outcome {
 	in := Inspect(all, o.Cancelled)
 	in.Part(c)
 	return in.Outcome(c, o)
 }
 
-// Outcome is what an inspection found, like that of [Check], once all parts of the corpus are
-// inspected.
+// Outcome finishes the inspection after the last part, and returns the same result as [Check].
 func (in *Inspection) Outcome(c *corpus.Corpus, o Options) Outcome {
 	all := in.rules
 	chosen := o.Chosen
@@ -100,7 +94,7 @@ func (in *Inspection) Outcome(c *corpus.Corpus, o Options) Outcome {
 	}
 	found = append(found, further(late)...)
 	for _, d := range found {
-		setSeverity(c, d) // before anything is withheld, which only errors do
+		setSeverity(c, d) // do this first, because only errors withhold findings
 	}
 	diag.Sort(found)
 	if o.Baseline != nil {
@@ -130,16 +124,14 @@ func (in *Inspection) Outcome(c *corpus.Corpus, o Options) Outcome {
 	return out
 }
 
-// setSeverity gives a finding the severity that the configuration sets for its
-// rule.
+// setSeverity applies the severity that is configured for a finding's rule.
 func setSeverity(c *corpus.Corpus, d *diag.Diagnostic) {
 	if s, ok := c.Config.SeverityOf(d.Rule); ok {
 		d.Severity = s
 	}
 }
 
-// silencers are the comments of documents that silence findings, found by document
-// and rule: a document may have as many of them as findings.
+// silencers indexes suppression comments by document and rule, because there can be many.
 type silencers map[silencer][]reach
 
 type silencer struct {
@@ -147,15 +139,13 @@ type silencer struct {
 	rule     string
 }
 
-// A reach is a comment and the offsets of the findings that it silences. Those of a
-// document are sorted by their start, and last is the greatest end so far.
+// A reach is the range that a comment silences. In a sorted list, last is the greatest end so far.
 type reach struct {
 	*parse.Ignore
 	start, last int
 }
 
-// of is the comment that silences a finding, the first one if there are several, or
-// nil. One without a reason silences nothing.
+// of returns the first comment that silences a finding, or nil. The comment must have a reason.
 func (s silencers) of(c *corpus.Corpus, d *diag.Diagnostic) *parse.Ignore {
 	doc := c.Document(d.File.Path)
 	if doc == nil || doc.File != d.File {
@@ -193,7 +183,7 @@ func reachesOf(doc *corpus.Document, rule string) []reach {
 	return out
 }
 
-// Keep is the outcome with only the findings that keep chooses, by their index.
+// Keep returns the outcome with only the findings that keep chooses, by their index.
 func (out Outcome) Keep(keep func(i int) bool) Outcome {
 	kept := Outcome{Suppressed: out.Suppressed, Baselined: out.Baselined}
 	for i, d := range out.Diagnostics {

@@ -54,7 +54,7 @@ var formerNames = map[string]formerName{
 	"suppression/unknown-rule":      {now: "suppression/malformed"},
 }
 
-// Current is the current name of a rule or group, or "" if it was removed. If the name
+// Current returns the current name of a rule or group, or "" if it was removed. If the name
 // is an old one, message says so.
 func Current(name string) (now, message string) {
 	former, old := formerNames[name]
@@ -67,5 +67,5 @@ func Current(name string) (now, message string) {
 	return former.now, fmt.Sprintf("“%s” is now “%s”", name, former.now)
 }
 
-// FormerNames are the names of rules and groups that no longer exist.
+// FormerNames returns the names of rules and groups that no longer exist.
 func FormerNames() []string { return slices.Collect(maps.Keys(formerNames)) }

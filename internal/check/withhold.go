@@ -12,9 +12,8 @@ import (
 	"atelier/internal/source"
 )
 
-// withhold drops the findings that may follow from errors of earlier tiers at the same
-// place, so that one mistake gives one finding. Accepted findings, which nobody is shown,
-// withhold nothing.
+// withhold drops findings that may be caused by an error of an earlier tier at the same location,
+// so that one mistake produces one finding. Accepted findings don't withhold others.
 func withhold(c *corpus.Corpus, ds []*diag.Diagnostic, accepted map[*diag.Diagnostic]bool) []*diag.Diagnostic {
 	errors := &errorMap{corpus: c, places: map[string]*fileErrors{}, paths: map[string]diag.Tier{}, within: map[string]diag.Tier{}, bars: map[line]bool{}}
 	for _, d := range ds {
@@ -23,7 +22,7 @@ func withhold(c *corpus.Corpus, ds []*diag.Diagnostic, accepted map[*diag.Diagno
 		}
 	}
 	errors.sort()
-	partly := map[string]bool{} // the blocks of which some rows are withheld
+	partly := map[string]bool{} // generated blocks with withheld rows
 	ds = slices.DeleteFunc(slices.Clone(ds), func(d *diag.Diagnostic) bool {
 		withheld := errors.explain(d)
 		if withheld && d.Tier == diag.Generated {
@@ -49,18 +48,16 @@ type errorMap struct {
 	paths map[string]diag.Tier
 	// within has the first tier of the errors in a file, or in the files of a folder.
 	within map[string]diag.Tier
-	// bars says which lines have a bar.
+	// bars caches the results of hasBar.
 	bars map[line]bool
 }
 
-// A line is the line of a file that starts at an offset.
 type line struct {
 	file  *source.File
 	start int
 }
 
-// fileErrors are the places of the errors of one file, by tier. After sort, last is the
-// greatest one so far, so that they can be searched.
+// fileErrors lists a file's errors by tier. After sort, last is a running maximum for searching.
 type fileErrors [diag.Summaries + 1][]extent
 
 // An extent is the first and the last byte of a place.
@@ -87,7 +84,7 @@ func (m *errorMap) add(d *diag.Diagnostic) {
 	}
 }
 
-// setFirst notes the tier of an error, and reports whether it is the first one so far.
+// setFirst keeps the earliest tier for a name, and reports whether it changed.
 func setFirst(tiers map[string]diag.Tier, name string, tier diag.Tier) bool {
 	first, known := tiers[name]
 	if known && first <= tier {
@@ -121,8 +118,8 @@ func (m *errorMap) sort() {
 	}
 }
 
-// extent is what a place stands for. The header of a table stands for the table, and a part of
-// a row or heading for its line. In other text, it doesn't matter where a line ends.
+// extent widens a span: a table header covers its table, and part of a row or heading covers its
+// line. Other spans stay as they are.
 func (m *errorMap) extent(file *source.File, span source.Span) extent {
 	line := file.LineSpan(file.Line(span.Start))
 	whole := strings.HasPrefix(file.Slice(line), "#")
@@ -158,7 +155,7 @@ func (m *errorMap) hasBar(file *source.File, span source.Span) bool {
 func (m *errorMap) explain(d *diag.Diagnostic) bool {
 	return m.at(d.File, d.Span, d.Tier) ||
 		slices.ContainsFunc(d.Paths, func(name string) bool {
-			// A block repeats any error in what it is made from.
+			// A generated block repeats the errors in its sources.
 			first, known := m.within[name]
 			return d.Tier == diag.Generated && known && first < d.Tier || m.about(name, d.Tier)
 		}) ||
@@ -167,7 +164,7 @@ func (m *errorMap) explain(d *diag.Diagnostic) bool {
 		})
 }
 
-// at reports whether a place has an error of a tier before another one.
+// at reports whether a span overlaps an error of an earlier tier.
 func (m *errorMap) at(file *source.File, span source.Span, before diag.Tier) bool {
 	errors := m.places[file.Path]
 	if errors == nil {
@@ -180,7 +177,7 @@ func (m *errorMap) at(file *source.File, span source.Span, before diag.Tier) boo
 	})
 }
 
-// about reports whether such an error is about a file or folder, or a folder around it.
+// about reports whether an error of an earlier tier applies to a path or a parent folder.
 func (m *errorMap) about(name string, before diag.Tier) bool {
 	for {
 		if tier, known := m.paths[name]; known && tier < before {

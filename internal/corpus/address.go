@@ -9,9 +9,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// The pages and files that every site has. All addresses are paths from the root of the
-// site, such as "domains/messaging/queues.html". They are here and not in the site, because
-// the check reports documents that want the same one.
+// The pages and files of every site, relative to its root. They are defined here so that check can
+// report documents that clash with them.
 const (
 	HomePage     = "index.html"
 	NotFoundPage = "404.html"
@@ -23,24 +22,22 @@ const (
 	ModelFile    = "atelier.json"
 	SiteMapFile  = "sitemap.xml"
 	FeedFile     = "feed.xml"
-	SiteMarker   = ".atelier-site" // says who made the folder
+	SiteMarker   = ".atelier-site" // marks the folder as atelier's output
 )
 
-// assetsFolder is the folder of the site's own files, and SearchScript the script of the
-// search; the scripts of its index have a folder of their own.
+// The locations of the built-in assets and the search index.
 const (
 	assetsFolder = "assets/"
 	SearchScript = assetsFolder + "search.js"
 	SearchShards = assetsFolder + "search/"
 )
 
-// siteAssets are the files of the site itself that stand in the folder of assets.
 var siteAssets = []string{
 	assetsFolder + "geist-latin.woff2", assetsFolder + "geist-license.txt", assetsFolder + "icon.svg", assetsFolder + "mermaid-license.txt", assetsFolder + "mermaid.min.js", assetsFolder + "print.css", assetsFolder + "site.js", assetsFolder + "style.css", SearchScript,
 }
 
-// wantedPage is the page of a document as far as its path tells. An index at the root is the
-// home page; in a tree without principles, so is a readme if there is no index.
+// wantedPage returns the default address of a document. The root index is the home page. In a tree
+// without principles or an index, the root README is the home page.
 func (c *Corpus) wantedPage(d *Document) string {
 	base := strings.TrimSuffix(d.Path, path.Ext(d.Path))
 	switch {
@@ -58,34 +55,32 @@ func (c *Corpus) hasIndex() bool {
 	return slices.ContainsFunc(c.Documents, func(d *Document) bool { return strings.EqualFold(d.Path, "index.md") })
 }
 
-// Page is the page of the principle.
+// Page returns the page of the principle.
 func (p *Principle) Page() string { return p.page }
 
-// Page is the page of the core principle.
+// Page returns the page of the core principle.
 func (c *Core) Page() string { return path.Join(path.Dir(c.Document.Path), c.Anchor()+".html") }
 
-// PrintPage is the page with all documents of the domain.
+// PrintPage returns the page with all documents of the domain.
 func (d *Domain) PrintPage() string {
 	if d.Path == "." {
-		return "print-domain.html" // the root has the book
+		return "print-domain.html"
 	}
 	return path.Join(d.Path, "print.html")
 }
 
-// PartPage is the page with a domain's part of an index page.
+// PartPage returns the page with a domain's part of an index page.
 func (c *Corpus) PartPage(page string, d *Domain) string {
 	return strings.TrimSuffix(page, ".html") + "/" + c.ShortKey(d) + ".html"
 }
 
-// Divided reports whether the corpus has so many domains that a page with something of all of
-// them would be too long to read, or to load.
+// Divided reports whether the corpus has too many domains to list on a single page.
 func (c *Corpus) Divided() bool {
 	const mostDomains = 50
 	return len(c.Domains) > mostDomains
 }
 
-// GatheredPage is the page with what an index page has of a domain: the index page itself, or a
-// part of it if the corpus is divided.
+// GatheredPage returns the index page, or the domain's part of it if the corpus is divided.
 func (c *Corpus) GatheredPage(page string, d *Domain) string {
 	if page == "" || d == nil || !c.Divided() {
 		return page
@@ -93,21 +88,19 @@ func (c *Corpus) GatheredPage(page string, d *Domain) string {
 	return c.PartPage(page, d)
 }
 
-// MatrixPage is the page of the principles matrix. If a document has this address, it is used
-// instead.
+// MatrixPage returns the address of the principles matrix. A document at that address replaces it.
 func (c *Corpus) MatrixPage() string { return path.Join(c.Config.Matrix, "principles-matrix.html") }
 
-// CoveragePage is the page of the domains and the core principles that they cover. If a
-// document has this address, it is used instead.
+// CoveragePage returns the address of the coverage page. A document at that address replaces it.
 func (c *Corpus) CoveragePage() string { return path.Join(c.Config.Matrix, "domain-coverage.html") }
 
-// HasDocumentAt reports whether a document has the address of a page by its path.
+// HasDocumentAt reports whether a document's path maps to the page.
 func (c *Corpus) HasDocumentAt(page string) bool { return c.Document(MarkdownTwin(page)) != nil }
 
-// MarkdownTwin is the path of the Markdown beside a page.
+// MarkdownTwin returns the path of the Markdown beside a page.
 func MarkdownTwin(page string) string { return strings.TrimSuffix(page, path.Ext(page)) + ".md" }
 
-// FoldPath is a path as a file system sees it that ignores case and composes letters.
+// FoldPath normalizes case and Unicode composition, as a case-insensitive file system does.
 func FoldPath(p string) string {
 	for i := range len(p) {
 		if c := p[i]; 'A' <= c && c <= 'Z' || c >= utf8.RuneSelf {
@@ -117,8 +110,7 @@ func FoldPath(p string) string {
 	return p
 }
 
-// DomainKey is a short name of a domain: its name, or its folder where two
-// collections have a domain of one name.
+// DomainKey returns a domain's name, or its folder if another domain has that name.
 func (c *Corpus) DomainKey(d *Domain) string {
 	if c.DomainByName(d.Name) == d {
 		return d.Name
@@ -126,7 +118,7 @@ func (c *Corpus) DomainKey(d *Domain) string {
 	return d.Path
 }
 
-// ShortKey is a domain's name for addresses, without slashes.
+// ShortKey returns a domain's name for addresses, without slashes.
 func (c *Corpus) ShortKey(d *Domain) string {
 	if c.DomainByName(d.Short) == d {
 		return d.Short

@@ -11,8 +11,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// A ShortAddress is a stable short address, such as r/messaging-p4.html, of one of the
-// things that it names.
+// A ShortAddress is a stable short link, such as r/messaging-p4.html. One of its targets is set.
 type ShortAddress struct {
 	Path        string
 	Principle   *Principle
@@ -21,8 +20,8 @@ type ShortAddress struct {
 	Entry       *Entry
 }
 
-// ShortAddresses are the short addresses below r/. Of two things with one name the first
-// has it: a principle, then a core, an anti-pattern, an id.
+// ShortAddresses returns the short links under r/. If names clash, principles come first, followed
+// by core principles, anti-patterns, and ids.
 func (c *Corpus) ShortAddresses() []ShortAddress {
 	var out []ShortAddress
 	taken := map[string]bool{}
@@ -60,40 +59,36 @@ func (c *Corpus) ShortAddresses() []ShortAddress {
 	return out
 }
 
-// Addresses are what is published where. Built-in pages get their addresses first, then
-// documents, files, and aliases. If an address is taken, a document or file gets a similar one,
-// and an alias is dropped.
+// Addresses records where everything is published. Built-in pages choose first, followed by
+// documents, files, and aliases. On a clash, a document or file is renamed and an alias is dropped.
 type Addresses struct {
-	// Indexes are the pages that gather something from all documents.
 	Indexes IndexPages
 
 	documents map[*Document]string
 	files     map[string]string
 	aliases   []Alias
 	clashes   []AddressClash
-	taken     map[string]string // what stands at a path, folded
+	taken     map[string]string // folded path -> description of its owner
 	folders   map[string]bool   // folded
 }
 
-// An Alias is a page that leads from an old path of a document.
+// An Alias is a redirect from an old path of a document.
 type Alias struct {
 	Document *Document
 	Path     string
 }
 
-// An AddressClash is something that does not get the address that it wants.
+// An AddressClash is a document, file, or alias whose address is already taken.
 type AddressClash struct {
-	// One of the three: a document, a file that documents show or link, an alias
-	// of Document as it is written.
+	// Document is set for a document and for its Alias. File is set for a linked file.
 	Document    *Document
 	File, Alias string
 	Wanted      string
-	// By says what has the address, and Got where the thing is published
-	// instead, "" where it is not.
+	// By describes the owner of the address. Got is the address used instead, or "".
 	By, Got string
 }
 
-// Addresses gives everything in the corpus its address.
+// Addresses assigns an address to everything in the corpus.
 func (c *Corpus) Addresses() *Addresses {
 	t := &Addresses{Indexes: c.indexPages(), documents: map[*Document]string{}, files: map[string]string{}, taken: map[string]string{}, folders: map[string]bool{}}
 	t.reserve(c)
@@ -109,7 +104,7 @@ func (c *Corpus) Addresses() *Addresses {
 		for _, text := range d.Aliases() {
 			page, ok := parse.AliasPage(text)
 			if !ok {
-				continue // the check says so
+				continue // a rule reports this
 			}
 			if by := t.takenBy(page); by != "" {
 				t.clashes = append(t.clashes, AddressClash{Document: d, Alias: text, Wanted: page, By: by})
@@ -122,27 +117,25 @@ func (c *Corpus) Addresses() *Addresses {
 	return t
 }
 
-// Document is the page of a document.
+// Document returns the page of a document.
 func (t *Addresses) Document(d *Document) string { return t.documents[d] }
 
-// File is where a file of the corpus that documents show or link is put, "" for any
-// other file.
+// File returns the address of a linked file, or "" if the file isn't published.
 func (t *Addresses) File(name string) string { return t.files[name] }
 
-// Files are the files of the corpus that are put on the site, sorted.
+// Files returns the sorted paths of the linked files that are published.
 func (t *Addresses) Files() []string { return slices.Sorted(maps.Keys(t.files)) }
 
-// Aliases are the pages that lead from old paths.
+// Aliases returns the redirects from old paths.
 func (t *Addresses) Aliases() []Alias { return t.aliases }
 
-// Clashes are what does not get the address that it wants, in the order in which
-// addresses are given.
+// Clashes returns the address clashes in the order in which they occurred.
 func (t *Addresses) Clashes() []AddressClash { return t.clashes }
 
 // Claimed returns all addresses in use, folded and sorted, except those of the search index.
 func (t *Addresses) Claimed() []string { return slices.Sorted(maps.Keys(t.taken)) }
 
-// reserve claims the addresses of the site's own.
+// reserve claims the addresses of the built-in pages and files.
 func (t *Addresses) reserve(c *Corpus) {
 	for page, what := range map[string]string{
 		HomePage: "the home page", NotFoundPage: "the 404 page", SearchPage: "the search page", AlphabetPage: "the A–Z index", ChangesPage: "the changes page",
@@ -205,7 +198,7 @@ func (t *Addresses) assignDocuments(c *Corpus) {
 	for _, d := range c.Documents {
 		page := c.wantedPage(d)
 		if page == HomePage && t.taken[FoldPath(MarkdownTwin(page))] == "" {
-			t.documents[d] = page // what the home page says first
+			t.documents[d] = page // shown at the top of the home page
 			t.claim(MarkdownTwin(page), d.Path)
 			continue
 		}
@@ -225,8 +218,8 @@ func (t *Addresses) assignDocuments(c *Corpus) {
 	}
 }
 
-// place claims a path for something, or the first free one beside it, and its twin
-// where it has one. It says what has the path that was wanted.
+// place claims the wanted path or the first free variant, along with its Markdown twin. It also
+// returns the previous owner of the wanted path.
 func (t *Addresses) place(wanted, suffix, twin, what string) (got, by string) {
 	free := func(name string) bool {
 		return t.takenBy(name) == "" && (twin == "" || t.takenBy(MarkdownTwin(name)) == "")
@@ -249,7 +242,6 @@ func (t *Addresses) place(wanted, suffix, twin, what string) (got, by string) {
 	return got, by
 }
 
-// claim records the owner of a path.
 func (t *Addresses) claim(name, what string) {
 	name = FoldPath(name)
 	t.taken[name] = what
@@ -258,7 +250,7 @@ func (t *Addresses) claim(name, what string) {
 	}
 }
 
-// takenBy says what keeps a file from having a path, or returns "".
+// takenBy returns the owner of a file path, or "" if the path is free.
 func (t *Addresses) takenBy(name string) string {
 	switch name = FoldPath(name); {
 	case name == "":
@@ -269,7 +261,7 @@ func (t *Addresses) takenBy(name string) string {
 	return t.blockedBy(name)
 }
 
-// blockedBy says what keeps a folder from having a folded path, or returns "".
+// blockedBy returns the owner of a folded path or of one of its parents, or "".
 func (t *Addresses) blockedBy(folder string) string {
 	for at := folder; at != "."; at = path.Dir(at) {
 		if at+"/" == SearchShards {

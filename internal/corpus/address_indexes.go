@@ -6,19 +6,17 @@ import (
 	"strings"
 )
 
-// IndexPages are the pages that gather something from all documents. One that would
-// gather nothing is "" and is not made.
+// IndexPages contains the addresses of the index pages. An empty index has the address "".
 type IndexPages struct {
 	Domains, Violations, Checklists string
 	AntiPatterns, Decisions, IDs    string
 	Phases, Comparisons, Examples   string
-	// Alphabet are the pages of the index from A to Z.
+	// Alphabet lists the pages of the A–Z index.
 	Alphabet []string
 
 	all []string
 }
 
-// indexPages are the pages that gather something of the corpus.
 func (c *Corpus) indexPages() IndexPages {
 	in := IndexPages{}
 	set := func(page *string, name string, wanted bool) {
@@ -57,7 +55,7 @@ func (c *Corpus) indexPages() IndexPages {
 	return in
 }
 
-// alphabetPages returns as many pages as the index from A to Z needs.
+// alphabetPages returns as many pages as the A–Z index needs.
 func (c *Corpus) alphabetPages(ids int) []string {
 	const perPage = 4000 // about 500 KB
 	names := ids + len(c.Documents) + len(c.AntiPatterns)

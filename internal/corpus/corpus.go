@@ -36,22 +36,21 @@ type Corpus struct {
 	Config *config.Config
 	// Documents are sorted by path.
 	Documents []*Document
-	// Domains are in manifest order, those that it does not list after the
-	// others by path. Core is not among them.
+	// Domains are in manifest order, followed by unlisted ones by path. Core isn't included.
 	Domains []*Domain
 	// Core is the document that defines the core principles, or nil.
 	Core  *Document
 	Cores []*Core
-	// HasCores says that the corpus uses core principles: a document defines them, or the text of a
+	// HasCores means that the corpus uses core principles: a document defines them, or the text of a
 	// principle or a trace table names them.
 	HasCores bool
-	// Manifest is nil where the corpus has none.
+	// Manifest is nil if the corpus doesn't have one.
 	Manifest *Manifest
-	// State is the file of the phase that work is at, phase.json, or nil.
+	// State is phase.json, which records the current phase, or nil.
 	State *source.File
 	// Signoffs is the file of accepted review items, or nil.
 	Signoffs *source.File
-	// Patterns are the files that say how violations look in code, by path.
+	// Patterns are the files that describe violations in code, sorted by path.
 	Patterns []*source.File
 	// Registers are the tables that define ids, by document and offset.
 	Registers    []*Register
@@ -59,14 +58,13 @@ type Corpus struct {
 	// References are sorted by path and offset.
 	References []*Reference
 	Phases     []*PhaseMention
-	// ByMkDocs says that MkDocs publishes the tree, which has no domain. MkDocs reads other
-	// Markdown than GitHub, and its plugins define labels.
+	// ByMkDocs is set for an MkDocs tree without domains, which uses a different Markdown dialect.
 	ByMkDocs bool
 
 	byPath     map[string]*Document
 	domainName map[string]*Domain
 	domainPath map[string]*Domain
-	named      map[string]string // names of domains that only references know -> folder
+	named      map[string]string // name -> folder, for domains that are only referenced
 	antiByID   map[string]*AntiPattern
 	antiByName map[string]string // anti-pattern ids by the part after the domain
 	idByName   map[string]*Entry
@@ -82,7 +80,7 @@ type Corpus struct {
 	sameName   map[string][]*Domain // by name, and by the last part of the name
 	owners     map[string]*Domain   // of prefixes, and of ids without leading zeros
 	roots      []string             // folders that start a path reference
-	folders    map[string]bool      // folders that start one where it resolves
+	folders    map[string]bool      // folders that start a path reference only if it resolves
 	names      func() letterSet     // [Corpus.namesInTree], made when a link needs it
 	sources    *unreadSources       // [Corpus.sourceOf]
 }
@@ -92,15 +90,14 @@ type Document struct {
 	*parse.Document
 	Path string
 	Kind Kind
-	// Domain is the domain whose folder it is in, or nil.
+	// Domain is the domain that contains the document, or nil.
 	Domain *Domain
 	// Row is its row in the manifest, or nil.
 	Row *ManifestRow
-	// SchemaTables are its tables with a schema, and NearTables those whose first column could have a
-	// wrong name.
+	// SchemaTables match a schema. NearTables might, if their first column had the right name.
 	SchemaTables, NearTables []*Table
 	marks                    func() marks // [marksOf], made when a link needs it
-	// titles are those of the principles that it defines. If a number exists twice, the first counts.
+	// titles lists the titles of its principles. For a duplicate number, the first one counts.
 	titles []title
 	resolved
 	outline *outline               // nil unless the document was closed before
@@ -110,23 +107,18 @@ type Document struct {
 
 // resolved is what the resolver of a document found.
 type resolved struct {
-	// References are those that stand in it, by offset.
+	// References are sorted by offset.
 	References []*Reference
-	// Violations are the rows of its tables of violations, blank ones among them:
-	// see [Document.StatedViolations].
-	Violations []*Violation
-	// ViolationTables are its tables of violations.
+	// Violations includes blank rows: see [Document.StatedViolations].
+	Violations      []*Violation
 	ViolationTables []*parse.Table
-	// Requirements are the register ids that its front matter names. They are
-	// not among its References, and their mentions stand in no block.
+	// Requirements are the ids in the front matter. They have no block and aren't in References.
 	Requirements []*Reference
-	// LooseLinks are texts that were meant as links but aren't, outside of generated blocks.
+	// LooseLinks are the malformed links outside generated blocks.
 	LooseLinks []LooseLink
-	// LostDefinitions are the lines that were meant to define labels which
-	// links of the document use, and are text: the first of each paragraph.
+	// LostDefinitions are the malformed definitions of labels in use, at most one per paragraph.
 	LostDefinitions []parse.LostDefinition
-	// OtherReferences are links that only another renderer makes: those of raw HTML,
-	// and by definitions that a site generator completes.
+	// OtherReferences are links that only another site generator would render.
 	OtherReferences []*Reference
 	// Applied are the primary principles of its derivation header.
 	Applied   []*Principle
@@ -134,7 +126,7 @@ type resolved struct {
 	links     []Link
 	annotated []*AnnotatedSection
 	phases    []*PhaseMention
-	byMention []*Reference // as Mentions
+	byMention []*Reference // indexed like Mentions
 	byLink    map[*parse.Link]*Reference
 }
 
@@ -144,8 +136,7 @@ func newDocument(parsed *parse.Document, name string) *Document {
 	return d
 }
 
-// Reference is what a mention of the document resolved to, or nil where it is
-// plain text.
+// Reference returns what a mention resolved to, or nil if it is plain text.
 func (d *Document) Reference(m *parse.Mention) *Reference {
 	if m == nil || m.Index >= len(d.byMention) || d.Mentions[m.Index] != m {
 		return nil
@@ -153,18 +144,17 @@ func (d *Document) Reference(m *parse.Mention) *Reference {
 	return d.byMention[m.Index]
 }
 
-// LinkReference is what a Markdown link of the document resolved to.
+// LinkReference returns what a Markdown link of the document resolved to.
 func (d *Document) LinkReference(l *parse.Link) *Reference { return d.byLink[l] }
 
 // A Domain is a folder with a document that defines principles.
 type Domain struct {
-	// Name is the folder's path below its collection, Short its last part.
+	// Name is the folder's path within its collection, and Short is its last element.
 	Name, Short string
-	// Path is the folder; Collection the folder of its collection.
+	// Path is the domain's folder, and Collection is the collection's folder.
 	Path, Collection string
 	First            *Document
-	// Documents are all of the folder, first-principles first, then by
-	// manifest row or path.
+	// Documents starts with First. The rest are sorted by manifest row, then by path.
 	Documents  []*Document
 	Principles []*Principle
 	// Trace is its trace table, or nil.
@@ -172,7 +162,7 @@ type Domain struct {
 	byNumber map[int]*Principle
 }
 
-// Principle is the principle of that number, or nil.
+// Principle returns the principle with that number, or nil.
 func (d *Domain) Principle(number int) *Principle { return d.byNumber[number] }
 
 // A Principle is a P-rule.
@@ -181,7 +171,7 @@ type Principle struct {
 	*parse.Definition
 	// Row is its row in the trace table, or nil.
 	Row *TraceRow
-	// InProse are the numbers of the core principles that its text derives it from.
+	// InProse lists the core principles that its text says it derives from.
 	InProse      []int
 	reasons      []string // for InProse
 	page, anchor string
@@ -195,10 +185,10 @@ func (p *Principle) Reason(core int) string {
 	return ""
 }
 
-// ID is the id of the principle as in its heading, "P4" or "SEC-001".
+// ID returns the id of the principle as in its heading, "P4" or "SEC-001".
 func (p *Principle) ID() string { return p.Definition.ID }
 
-// Name is the name of the principle in any document, "messaging P4" or "SEC-001".
+// Name returns the name of the principle in any document, "messaging P4" or "SEC-001".
 func (p *Principle) Name() string {
 	if strings.Contains(p.ID(), "-") {
 		return p.ID()
@@ -206,11 +196,10 @@ func (p *Principle) Name() string {
 	return p.Domain.Short + " " + p.ID()
 }
 
-// Anchor is the short anchor of the principle's heading, "p4".
+// Anchor returns the short anchor of the principle's heading, "p4".
 func (p *Principle) Anchor() string { return p.anchor }
 
-// CoreNumbers are the numbers of the cores it traces to, the primary first; those of
-// its prose where it has no row.
+// CoreNumbers returns the core principles from its trace row, or else from its text, primary first.
 func (p *Principle) CoreNumbers() []int {
 	if p.Row != nil {
 		return p.Row.Numbers()
@@ -224,10 +213,10 @@ type Core struct {
 	Document *Document
 }
 
-// ID is "C4".
+// ID returns the id, such as "C4".
 func (c *Core) ID() string { return c.Definition.ID }
 
-// Anchor is the short anchor of the core's heading, "c4".
+// Anchor returns the short anchor of the core's heading, "c4".
 func (c *Core) Anchor() string { return "c" + strconv.Itoa(c.Number) }
 
 // A Trace is the table that says which cores each principle derives from.
@@ -239,17 +228,17 @@ type Trace struct {
 // A TraceRow is one row of a trace table.
 type TraceRow struct {
 	*parse.Row
-	// Mention is the principle it is about, nil where its first cell has none.
+	// Mention is the principle in the first cell, or nil.
 	Mention *parse.Mention
 	Cores   []*parse.Mention
 	Why     string
 	numbers []int
 }
 
-// Numbers are the core numbers of the row, the primary first.
+// Numbers returns the core numbers of the row, the primary first.
 func (r *TraceRow) Numbers() []int { return r.numbers }
 
-// CoreNumbers are the numbers of core mentions without repeats, ranges filled.
+// CoreNumbers returns the distinct numbers of core mentions, with ranges expanded.
 func CoreNumbers(mentions []*parse.Mention) []int {
 	var out []int
 	seen := map[int]bool{}
@@ -270,19 +259,19 @@ func CoreNumbers(mentions []*parse.Mention) []int {
 	return out
 }
 
-// CoreIDs are the ids of cores by number, "C1" and "C4"; never nil.
+// CoreIDs formats numbers as ids, such as "C1". The result is never nil.
 func CoreIDs(numbers []int) []string {
 	return source.Map(numbers, func(n int) string { return "C" + strconv.Itoa(n) })
 }
 
-// A Violation is a row that says which breach breaks which principle.
+// A Violation is a table row that describes one way to breach a principle.
 type Violation struct {
 	Document *Document
 	// Span is the line of the row.
 	Span source.Span
 	// Anchor is the anchor of the heading above the table, or "".
 	Anchor string
-	// Text is the first cell, and Code are the code spans in it.
+	// Text is the first cell, and Code lists its code spans.
 	Text string
 	Code []parse.Range
 	// AntiPatterns are the anti-patterns that either cell names.
@@ -345,11 +334,11 @@ type AntiPattern struct {
 	Breaches, Compounds []*Reference
 	Home                *Reference
 	Summary             string
-	// Domain is the domain of its id, nil where no domain has that name.
+	// Domain is the domain that the id starts with, or nil.
 	Domain *Domain
 }
 
-// Document is the document at a path, or nil.
+// Document returns the document at a path, or nil.
 func (c *Corpus) Document(path string) *Document { return c.byPath[path] }
 
 // DomainByName finds a domain by its name, the last part of it, or its folder.
@@ -357,8 +346,7 @@ func (c *Corpus) DomainByName(name string) *Domain {
 	return cmp.Or(c.domainName[name], c.domainPath[name])
 }
 
-// DomainsNamed are the domains that a name may mean: those of that name, or else
-// those of which it is the last part.
+// DomainsNamed returns the domains with this full name, or else those with this short name.
 func (c *Corpus) DomainsNamed(name string) []*Domain {
 	if whole := source.Filter(c.sameName[name], func(d *Domain) bool { return d.Name == name }); len(whole) > 0 {
 		return whole
@@ -366,7 +354,7 @@ func (c *Corpus) DomainsNamed(name string) []*Domain {
 	return slices.Clone(c.sameName[name])
 }
 
-// CoreByNumber is the core of that number, or nil.
+// CoreByNumber returns the core with that number, or nil.
 func (c *Corpus) CoreByNumber(number int) *Core {
 	for _, core := range c.Cores {
 		if core.Number == number {
@@ -376,11 +364,10 @@ func (c *Corpus) CoreByNumber(number int) *Core {
 	return nil
 }
 
-// AntiPattern is the registered anti-pattern of that id, or nil.
+// AntiPattern returns the registered anti-pattern with that id, or nil.
 func (c *Corpus) AntiPattern(id string) *AntiPattern { return c.antiByID[id] }
 
-// Entry is the registered id, or nil. Of one that is registered twice it is the
-// first.
+// Entry returns the first register entry for an id, or nil.
 func (c *Corpus) Entry(id string) *Entry { return c.idByName[id] }
 
 // Defines reports whether a register defines ids with that prefix.
@@ -389,12 +376,11 @@ func (c *Corpus) Defines(prefix string) bool {
 	return ok
 }
 
-// Paths are the paths of the documents, and of those that the configuration
-// says are not read.
+// Paths returns the paths of all documents and ignored files.
 func (c *Corpus) Paths() []string { return slices.Concat(c.tree.documents, c.tree.ignored) }
 
-// Destinations are those of the links, as they are written. Of a corpus that was loaded in parts,
-// they are those that the configuration says not to check.
+// Destinations returns the link destinations as written. For a corpus that was loaded in parts, it
+// returns only those that the configuration excludes from checking.
 func (c *Corpus) Destinations() []string {
 	var out []string
 	if c.closed != nil {
@@ -408,11 +394,11 @@ func (c *Corpus) Destinations() []string {
 	return out
 }
 
-// Find reports whether a path exists with exactly this name, and whether it is a folder. If
-// only the case is wrong, it also returns the real spelling.
-func (c *Corpus) Find(name string) (exists, folder bool, spelt string) { return c.tree.find(name) }
+// Find reports whether a path exists and whether it is a folder. If only the case is wrong, it
+// returns the correct spelling.
+func (c *Corpus) Find(name string) (exists, folder bool, spelled string) { return c.tree.find(name) }
 
-// Problems are the findings of reading the files, by path and offset.
+// Problems returns the findings from reading the files, sorted by path and offset.
 func (c *Corpus) Problems() []*diag.Diagnostic {
 	var out []*diag.Diagnostic
 	for _, d := range c.Documents {

@@ -7,19 +7,15 @@ import (
 	"atelier/internal/parse"
 )
 
-// A Crossing is a reference from one domain folder into another. Only those
-// have a direction: corpus-format §6.
+// A Crossing is a reference from one domain folder to another. Only crossings have a direction.
 type Crossing struct {
 	*Reference
-	// Folder is the folder of the domain that it leads into. The domain may
-	// be planned and have no document yet.
+	// Folder is the folder of the target domain, which may only be planned.
 	Folder string
 }
 
-// Crossings are the references between domain folders, in order of path and offset. Those of
-// the core document are among them, those to it are not: core may be linked from everywhere. A
-// link in a generated block has no direction, and a link that uses a definition has that of the
-// definition.
+// Crossings returns the references between domain folders, sorted by path and offset. It leaves out
+// generated blocks and references to the core document. A reference link counts at its definition.
 func (c *Corpus) Crossings() []Crossing {
 	var out []Crossing
 	for _, ref := range c.References {
@@ -37,9 +33,8 @@ func (c *Corpus) Crossings() []Crossing {
 	return out
 }
 
-// FolderOf is the folder of the domain that a document belongs to, that of core
-// for the core document, "" elsewhere. A domain that is a single file has none, so its
-// links have no direction.
+// FolderOf returns the folder of a document's domain or of the core document. It returns "" for
+// other documents and for single-file domains, whose links have no direction.
 func (c *Corpus) FolderOf(d *Document) string {
 	switch {
 	case d.Domain != nil && (d.Domain.Path == "." || inFolder(d.Domain.First.Path, d.Domain.Path)):
@@ -50,7 +45,7 @@ func (c *Corpus) FolderOf(d *Document) string {
 	return ""
 }
 
-// targetFolder is the folder of the domain that a reference leads into, or "".
+// targetFolder returns the folder of the domain that a reference points to, or "".
 func (c *Corpus) targetFolder(ref *Reference) string {
 	switch {
 	case ref.Target != nil:
@@ -66,8 +61,7 @@ func (c *Corpus) targetFolder(ref *Reference) string {
 	return ""
 }
 
-// plannedFolder is the folder of the domain that a document which is not
-// written yet will belong to, or "".
+// plannedFolder returns the folder of the domain that a planned document will belong to, or "".
 func (c *Corpus) plannedFolder(name string) string {
 	for dir := path.Dir(name); dir != "." && dir != "/"; dir = path.Dir(dir) {
 		if c.Core != nil && dir == path.Dir(c.Core.Path) {
@@ -80,10 +74,8 @@ func (c *Corpus) plannedFolder(name string) string {
 	return ""
 }
 
-// Cites reports whether a reference is one that rules judge by its target: a path
-// in a code span or a Markdown link, outside of generated blocks. Bare paths
-// are linked where they resolve and never reported, and of a link by label
-// the definition alone is.
+// Cites reports whether rules check the target of a reference. They check links and paths in code
+// spans, outside generated blocks. A reference link is checked at its definition.
 func (r *Reference) Cites() bool {
 	if r.Generated || r.Bare || r.InLink || r.usesLabel {
 		return false
@@ -91,8 +83,7 @@ func (r *Reference) Cites() bool {
 	return r.Link != nil || r.Mention != nil && r.Mention.Kind == parse.PathMention
 }
 
-// markLinkTexts finds the mentions that stand in the text of a link to what they
-// name. Both lists are walked once.
+// markLinkTexts marks the mentions that are inside a link to the same target.
 func (d *Document) markLinkTexts() {
 	links := slices.Clone(d.Links)
 	slices.SortStableFunc(links, func(a, b *parse.Link) int { return a.Whole.Start - b.Whole.Start })

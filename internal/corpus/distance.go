@@ -5,14 +5,14 @@ import (
 	"unicode/utf8"
 )
 
-// EditDistance is the Levenshtein distance of two strings without regard to case,
-// in runes; more than bound where it exceeds it.
+// EditDistance returns the case-insensitive Levenshtein distance in runes. A result above bound may
+// not be exact.
 func EditDistance(a, b string, bound int) int {
 	if more := utf8.RuneCountInString(a) - utf8.RuneCountInString(b); more > bound || -more > bound {
 		return bound + 1
 	}
 	ra, rb := appendLower(make([]rune, 0, 64), a), appendLower(make([]rune, 0, 64), b)
-	// A common prefix or suffix costs nothing; paths share much.
+	// Skip the common prefix and suffix, which are often long in paths.
 	for len(ra) > 0 && len(rb) > 0 && ra[0] == rb[0] {
 		ra, rb = ra[1:], rb[1:]
 	}

@@ -28,9 +28,8 @@ func (r *Reference) unregistered(kind ReferenceKind) bool {
 		(r.From.Kind != KindRegister || r.Mention.Block.Table != nil)
 }
 
-// RoadmapPhases are the names of the phases in the tables of a roadmap, such as
-// "v0.4 P2", with their rows. The milestone of a table is the first word of the
-// heading above it.
+// RoadmapPhases yields the roadmap's phases, such as "v0.4 P2", with their rows. The milestone is
+// the first word of the heading above the table.
 func (d *Document) RoadmapPhases() iter.Seq2[string, *parse.Row] {
 	return func(yield func(string, *parse.Row) bool) {
 		for _, t := range d.TablesOf("roadmap") {
@@ -47,8 +46,7 @@ func (d *Document) RoadmapPhases() iter.Seq2[string, *parse.Row] {
 	}
 }
 
-// Aliases are the old paths of a document that its front matter names, as they
-// are written.
+// Aliases returns the old paths listed in the document's front matter.
 func (d *Document) Aliases() []string { return yamlStrings(d.Front.Values["aliases"]) }
 
 // yamlStrings returns the strings in a YAML value that is a string or a list.

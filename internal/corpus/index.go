@@ -6,8 +6,8 @@ import (
 	"atelier/internal/parse"
 )
 
-// inverse is the index from what is named to where it is named. Ids and anti-patterns are
-// found by name, since some are names of nothing.
+// inverse maps targets to their references. Ids and anti-patterns are keyed by name, because they
+// may be undefined.
 type inverse struct {
 	principles   map[*Principle][]*Reference
 	cores        map[*Core][]*Reference
@@ -18,7 +18,7 @@ type inverse struct {
 	sections     map[*Principle][]*AnnotatedSection
 }
 
-// An AnnotatedSection is a section and the document it is in.
+// An AnnotatedSection is a section whose heading names a principle.
 type AnnotatedSection struct {
 	Document *Document
 	*parse.Section
@@ -29,7 +29,7 @@ type AnnotatedSection struct {
 func (r *Reference) isCitation() bool { return !r.Generated && r.Role != Defines && !r.definesLabel }
 
 // index builds the inverse index. References are sorted by path and offset. Violations and
-// sections are in the order of the manifest.
+// sections returns in the order of the manifest.
 func (c *Corpus) index() *inverse {
 	v := &inverse{
 		principles: map[*Principle][]*Reference{}, cores: map[*Core][]*Reference{}, documents: map[*Document][]*Reference{},
@@ -80,7 +80,7 @@ func (v *inverse) addStatements(d *Document) {
 	}
 }
 
-// ids are the ids that a reference to a register names; an invalid range is listed as written.
+// ids returns the ids that a reference names. An invalid range is returned as written.
 func (r *Reference) ids() []string {
 	if ids := IDs(r.Mention); len(ids) > 0 {
 		return ids
@@ -95,31 +95,29 @@ func (r *Reference) definesAntiPattern() bool {
 		r.Mention != nil && len(r.AntiPattern.Cells) > 0 && r.Mention.Block == r.AntiPattern.Cells[0]
 }
 
-// ReferencesTo are the references to a document as a whole or to an anchor in it that isn't a
-// principle, in order of path and offset.
+// ReferencesTo returns the references to a document, except those to its principles, in corpus
+// order.
 func (c *Corpus) ReferencesTo(d *Document) []*Reference { return c.inverse().documents[d] }
 
-// Citations are the references to a principle.
+// Citations returns the references to a principle.
 func (c *Corpus) Citations(p *Principle) []*Reference { return c.inverse().principles[p] }
 
-// CoreCitations are the references to a core.
+// CoreCitations returns the references to a core.
 func (c *Corpus) CoreCitations(core *Core) []*Reference { return c.inverse().cores[core] }
 
-// AntiPatternUses are the references to an anti-pattern's id, without its row
-// in the register.
+// AntiPatternUses returns the references to an anti-pattern, except its own register row.
 func (c *Corpus) AntiPatternUses(id string) []*Reference { return c.inverse().antiPatterns[id] }
 
-// IDUses are the references to a register id, by itself or in a range.
+// IDUses returns the references to a register id, by itself or in a range.
 func (c *Corpus) IDUses(id string) []*Reference { return c.inverse().ids[id] }
 
-// EntryUses are the references to an entry of a register, which may define a
-// range of ids.
+// EntryUses returns the references to a register entry, which may define a range of ids.
 func (c *Corpus) EntryUses(e *Entry) []*Reference {
 	var out []*Reference
 	seen := map[*Reference]bool{} // a range may name several of the ids
 	for _, id := range IDs(e.Mention) {
 		if c.Entry(id) != e {
-			continue // a second definition; the uses are the first one's
+			continue // a duplicate: the uses belong to the first definition
 		}
 		for _, ref := range c.IDUses(id) {
 			if !seen[ref] {
@@ -131,14 +129,13 @@ func (c *Corpus) EntryUses(e *Entry) []*Reference {
 	return out
 }
 
-// ViolationsOf are the rows that breach a principle, primarily or not.
+// ViolationsOf returns the rows that name a principle as a primary or secondary breach.
 func (c *Corpus) ViolationsOf(p *Principle) []*Violation { return c.inverse().violations[p] }
 
-// SectionsOf are the sections annotated with a principle.
+// SectionsOf returns the sections annotated with a principle.
 func (c *Corpus) SectionsOf(p *Principle) []*AnnotatedSection { return c.inverse().sections[p] }
 
-// DerivedFrom are the principles of the corpus that derive from a core, in
-// domain order.
+// DerivedFrom returns the principles that derive from a core principle, in domain order.
 func (c *Corpus) DerivedFrom(core *Core) []*Principle {
 	var out []*Principle
 	for _, d := range c.Domains {
@@ -151,8 +148,7 @@ func (c *Corpus) DerivedFrom(core *Core) []*Principle {
 	return out
 }
 
-// A Link says that a document refers to another one. Links are known for
-// closed documents too.
+// A Link is a reference from one document to another. Closed documents keep their links.
 type Link struct {
 	From, To *Document
 	// Applies is the principle of To that the derivation header names, or nil if the link

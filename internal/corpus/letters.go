@@ -6,8 +6,7 @@ import (
 	"unicode"
 )
 
-// lettersOf are the letters and digits of a name, in lower case: those of "Getting Started"
-// and "getting-started" are the same.
+// lettersOf returns the lowercase letters and digits of a name, so "Set Up" matches "set-up".
 func lettersOf(name string) string {
 	return keepLower(name, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) })
 }
@@ -22,14 +21,13 @@ func keepLower(text string, keep func(rune) bool) string {
 	}, text)
 }
 
-// withoutNumber are the letters of a name without the number that it starts with, which
-// only sorts files and headings: "01-setup", "2. Setup".
+// withoutNumber is like lettersOf, but drops a leading number, as in "01-setup" or "2. Setup".
 func withoutNumber(name string) string {
 	letters := lettersOf(name)
 	return cmp.Or(strings.TrimLeft(letters, "0123456789"), letters)
 }
 
-// letterSet are names by their letters, each with an anchor or "".
+// letterSet maps the letters of names to an anchor or "".
 type letterSet struct {
 	known    map[string]string
 	byLength map[int][]string
@@ -37,11 +35,10 @@ type letterSet struct {
 
 func newLetterSet() letterSet { return letterSet{map[string]string{}, map[int][]string{}} }
 
-// longestName is the number of letters that a name has at most. The lines of a document are
-// longer.
+// longestName limits the length of a name, so that long lines aren't stored.
 const longestName = 200
 
-// add takes in a name that is new, as it is and without the number that it starts with.
+// add stores a new name both with and without its leading number.
 func (s letterSet) add(name, anchor string) {
 	for _, letters := range []string{lettersOf(name), withoutNumber(name)} {
 		if _, known := s.known[letters]; !known && letters != "" && len(letters) <= longestName {
@@ -56,8 +53,8 @@ func (s letterSet) has(name string) bool {
 	return known
 }
 
-// misspelled reports whether a name is nearly one of the set. Most short names are two
-// letters apart, so only missing and added letters count there.
+// misspelled reports whether a name is a typo of one in the set. Many short names are similar, so
+// for them only missing or extra letters count.
 func (s letterSet) misspelled(name string, left *guesses) bool {
 	const shortest, short, typo = 5, 8, 2
 	letters := lettersOf(name)

@@ -12,7 +12,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// newCorpus is the corpus of a tree before any document is parsed.
+// newCorpus returns the corpus of a tree before any document is parsed.
 func newCorpus(t *tree, cfg *config.Config) *Corpus {
 	c := &Corpus{
 		Config: cfg, tree: t,
@@ -33,7 +33,7 @@ func newCorpus(t *tree, cfg *config.Config) *Corpus {
 }
 
 // define reads what documents refer to: the manifest, registers, principles, and names. The
-// documents outside of domains must be open. paths are those that closed documents mention.
+// documents outside domains must be open. paths are those that closed documents mention.
 func (c *Corpus) define(paths []string) {
 	for _, glob := range c.Config.Documents() {
 		root, _, _ := strings.Cut(collectionRoot(glob), "/")
@@ -66,10 +66,8 @@ func (c *Corpus) define(paths []string) {
 	c.ByMkDocs = !c.HoldsDomains() && c.hasFile("mkdocs.yml")
 }
 
-// everythingIsRoot lets every top folder with documents start a path reference. A path in a
-// code span that starts like one may still be that of another tree ("pkg/kubelet"), or one to
-// be made. If no domain says that the folder belongs to a corpus, only what resolves is a
-// reference.
+// everythingIsRoot lets any top-level folder with documents start a path reference. A path such as
+// "pkg/kubelet" may belong to another project, so outside domains it only counts if it resolves.
 func (c *Corpus) everythingIsRoot() {
 	if !c.HoldsDomains() {
 		c.roots = nil // review/ and matrix/ can be folders of another project
@@ -93,7 +91,7 @@ func (c *Corpus) everythingIsRoot() {
 	}
 }
 
-// findDomains gives every document its kind and domain.
+// findDomains sets the kind and domain of every document.
 func (c *Corpus) findDomains() {
 	for _, d := range c.Documents {
 		dir := c.Config.DomainOf(d.Path)
@@ -106,7 +104,7 @@ func (c *Corpus) findDomains() {
 			continue
 		}
 		if dir != path.Dir(d.Path) && len(d.Document.Principles) == 0 {
-			continue // one of the files in a folder, which need not define principles
+			continue // a single file is only a domain if it defines principles
 		}
 		domain := &Domain{Path: dir, Collection: c.collectionOf(d.Path), First: d, byNumber: map[int]*Principle{}}
 		domain.Name = cmp.Or(strings.TrimPrefix(strings.TrimPrefix(dir, domain.Collection), "/"), path.Base(dir))
@@ -150,8 +148,7 @@ func (c *Corpus) findDomains() {
 	}
 }
 
-// definesCores reports whether a document is the core document: a heading like
-// "### C4 Diagrams" in a domain makes it none.
+// definesCores reports whether d is the core document. A stray "### C4 Diagrams" isn't enough.
 func definesCores(d *Document) bool {
 	wellFormed := 0
 	for _, def := range d.Cores {
@@ -162,7 +159,7 @@ func definesCores(d *Document) bool {
 	return wellFormed > 0 && wellFormed >= len(d.Document.Principles) || len(d.Cores) > 0 && len(d.Document.Principles) == 0
 }
 
-// enclosingDomain is the domain whose folder holds dir, the innermost first.
+// enclosingDomain returns the innermost domain that contains dir, or nil.
 func (c *Corpus) enclosingDomain(dir string) *Domain {
 	for dir != "." && dir != "/" {
 		if d := c.domainPath[dir]; d != nil {
@@ -175,8 +172,8 @@ func (c *Corpus) enclosingDomain(dir string) *Domain {
 
 func (c *Corpus) inCollection(name string) bool { return config.Match(c.Config.Collections, name) }
 
-// collectionOf is the folder of the collection that a path belongs to. A
-// collection that starts with a wildcard takes the folder above the domain's.
+// collectionOf returns the folder of a path's collection. If the glob starts with a wildcard, that
+// is the parent of the domain's folder.
 func (c *Corpus) collectionOf(name string) string {
 	for _, glob := range c.Config.Collections {
 		if !config.Match([]string{glob}, name) {
@@ -265,7 +262,7 @@ func (d *Domain) readTrace() {
 	}
 }
 
-// mentionsOf are the mentions of a kind in a cell, which can be nil.
+// mentionsOf returns the mentions of a kind in a cell, which can be nil.
 func mentionsOf(cell *parse.Block, kind parse.MentionKind) []*parse.Mention {
 	if cell == nil {
 		return nil
@@ -273,8 +270,7 @@ func mentionsOf(cell *parse.Block, kind parse.MentionKind) []*parse.Mention {
 	return slices.DeleteFunc(slices.Clone(cell.Mentions), func(m *parse.Mention) bool { return m.Kind != kind })
 }
 
-// readViolations reads the violation tables of a document of a domain, once its
-// references are resolved.
+// readViolations reads a document's violation tables. Its references must be resolved first.
 func (d *Document) readViolations() {
 	for _, t := range d.TablesOf("violation") {
 		d.ViolationTables = append(d.ViolationTables, t.Table)
@@ -284,8 +280,7 @@ func (d *Document) readViolations() {
 	}
 }
 
-// StatedViolations are the violations of a document whose first cell says
-// something: a row that is still to be filled in is none.
+// StatedViolations returns the violations whose first cell isn't blank.
 func (d *Document) StatedViolations() []*Violation {
 	blank := func(v *Violation) bool { return v.Text == "" }
 	if !slices.ContainsFunc(d.Violations, blank) {
@@ -348,8 +343,7 @@ func (v *Violation) addAntiPatterns(cell *parse.Block) {
 	}
 }
 
-// Breaches are the principles that the violation breaks, primary first. A row
-// may name principles of other domains.
+// Breaches returns the principles that the violation breaks, which may be in other domains.
 func (v *Violation) Breaches() (primary, secondary []*Principle) {
 	return slices.Clone(v.breaches[:v.primary]), slices.Clone(v.breaches[v.primary:])
 }
@@ -365,7 +359,7 @@ func (d *Document) principlesOf(mentions []*parse.Mention) []*Principle {
 	return out
 }
 
-// readApplied notes which principles the header and the headings of a document name.
+// readApplied records which principles the header and the headings of a document name.
 func (d *Document) readApplied() {
 	if d.Header != nil && d.Kind == KindDerived {
 		d.Applied = d.principlesOf(d.Header.Primary)

@@ -22,8 +22,7 @@ import (
 	"atelier/internal/source"
 )
 
-// ErrNoDocuments is returned for a tree in which no file belongs to the corpus:
-// "nothing was checked" is never green.
+// ErrNoDocuments is returned for an empty corpus, so that checking nothing never succeeds.
 var ErrNoDocuments = errors.New("no documents found")
 
 // Load reads and parses the documents of a tree in parallel and links them. A
@@ -33,7 +32,7 @@ func Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Corpus, error) 
 	return new(Loader).Load(ctx, fsys, cfg)
 }
 
-// file reads a file that isn't a document; if it cannot be read, that is a finding.
+// file reads a file other than a document. A failure becomes a finding.
 func (t *tree) file(cfg *config.Config, name string) *source.File {
 	if exists, folder, _ := t.find(name); !exists || folder {
 		return nil
@@ -58,7 +57,7 @@ func (t *tree) file(cfg *config.Config, name string) *source.File {
 	return nil
 }
 
-// patterns are the YAML files in the folder of patterns, sorted.
+// patterns reads the YAML files in the patterns folder, in sorted order.
 func (t *tree) patterns(cfg *config.Config) []*source.File {
 	var out []*source.File
 	for _, name := range slices.Sorted(maps.Keys(t.list(cfg.Patterns()))) {
@@ -80,7 +79,7 @@ func (t *tree) content(name string) ([]byte, *parse.Document) {
 	return content(t.fsys, name)
 }
 
-// content is the content of a file, or a document that says why there is none.
+// content reads a file. On failure, it returns an empty document with a finding.
 func content(fsys fs.FS, name string) ([]byte, *parse.Document) {
 	data, err := source.ReadFile(fsys, name, parse.MaxFileSize)
 	if err != nil {
@@ -89,7 +88,7 @@ func content(fsys fs.FS, name string) ([]byte, *parse.Document) {
 	return data, nil
 }
 
-// unreadable is a document of which the system gives nothing but an error.
+// unreadable converts a read error into an empty document with a finding.
 func unreadable(name string, err error) *parse.Document {
 	reason := err
 	if pathError, ok := errors.AsType[*fs.PathError](err); ok {
@@ -119,15 +118,15 @@ type tree struct {
 	edited    map[string][]byte          // see [Loader.Edited]
 	faults    map[string]*parse.Document // documents that are not read, with the reason
 	ignored   []string                   // files that the configuration or git ignores
-	strays    []string                   // first-principles documents outside of the collections
+	strays    []string                   // first-principles documents outside the collections
 	problems  []*diag.Diagnostic
-	versions  map[string]version // of documents, where the file system tells
+	versions  map[string]version // of documents, if the file system provides them
 	newest    int64              // the last change of any of them
 	size      int64              // of the documents, in bytes
 	sizes     map[string]int64   // of each document
 	linked    []string           // symbolic links in the folders that documents are read from
 
-	mu       sync.Mutex                 // guards the maps below: rules look paths up as well, in parallel
+	mu       sync.Mutex                 // guards the maps below, because rules look up paths in parallel
 	dirs     map[string]map[string]bool // listing of each folder asked for: name -> is a folder
 	links    map[string]bool            // the symbolic links in these listings
 	uncopied map[string]string          // why the site has no copy of a file, "" if it has one
@@ -136,8 +135,7 @@ type tree struct {
 	changed  atomic.Pointer[string] // the path of a document that was saved after it was read
 }
 
-// walk lists the documents of the tree, sorted, and notes the listings of the
-// folders that it enters.
+// walk lists the documents of the tree in sorted order, and caches the folder listings.
 func walk(fsys fs.FS, cfg *config.Config, known *drawings) (*tree, error) {
 	t := &tree{
 		fsys: fsys, faults: map[string]*parse.Document{}, dirs: map[string]map[string]bool{}, links: map[string]bool{}, versions: map[string]version{},
@@ -190,11 +188,10 @@ func walk(fsys fs.FS, cfg *config.Config, known *drawings) (*tree, error) {
 	return t, nil
 }
 
-// deepest is the number of folders in the longest path that is read: every path is
-// compared with every glob, folder by folder.
+// deepest limits the folder depth, because matching globs gets slower with every level.
 const deepest = 100
 
-// enter notes a folder of the walk, or skips it.
+// enter records a folder, or returns [fs.SkipDir].
 func (t *tree) enter(cfg *config.Config, globs []string, name string) error {
 	base := path.Base(name)
 	if Skips(cfg, name) || cfg.GitIgnored[name] || !cfg.Lists(name) {
@@ -216,10 +213,10 @@ func (t *tree) problem(name, message, hint string) {
 	t.problems = append(t.problems, parse.Unreadable(name, "source/unreadable", message, hint).Problems...)
 }
 
-// mostBytes is the size of the documents of a corpus that are read, in bytes.
+// mostBytes limits the total size of the documents in a corpus.
 const mostBytes = 1 << 30
 
-// document notes a document, unless those before it fill the corpus.
+// document records a document, and marks it as unreadable if the corpus is already full.
 func (t *tree) document(name string, entry fs.DirEntry) {
 	info, err := entry.Info()
 	if err == nil && info.Size() <= parse.MaxFileSize { // a larger one is not read either
@@ -242,10 +239,8 @@ func (t *tree) document(name string, entry fs.DirEntry) {
 	}
 }
 
-// Skips reports whether a folder is not entered: hidden ones, drafts and built
-// sites (a leading underscore) never are, and dependencies only where a
-// collection names the folder above them. In a tree that is no corpus an underscore
-// means nothing.
+// Skips reports whether a folder is skipped. This applies to hidden folders, dependencies outside a
+// collection, and (in a corpus) names that start with an underscore.
 func Skips(cfg *config.Config, name string) bool {
 	base := path.Base(name)
 	if strings.HasPrefix(base, ".") || strings.HasPrefix(base, "_") && !cfg.Plain {
@@ -262,15 +257,13 @@ func Skips(cfg *config.Config, name string) bool {
 	return true
 }
 
-// Reads reports whether a file at a path, which need not be there, would be read
-// as a document.
+// Reads reports whether a file at this path would be read as a document.
 func Reads(cfg *config.Config, name string) bool {
 	return isDocument(name) && unread(cfg, name) == "" && config.Match(cfg.Documents(), name)
 }
 
-// caseCollisions reports documents, and folders of documents, whose paths differ
-// by case only: on half of the file systems one of them does not exist. Below
-// two such folders nothing more is compared.
+// caseCollisions reports documents and folders whose paths differ only in case. It doesn't look
+// inside colliding folders.
 func (t *tree) caseCollisions() {
 	seen := map[string]string{} // folded path of a document or folder -> path
 	reported := map[string]bool{}
@@ -295,8 +288,7 @@ func (t *tree) caseCollisions() {
 	}
 }
 
-// caseCollision is the finding that a document, or the folder of it that part
-// names, has the path of another but for case.
+// caseCollision returns the finding for part, which is the document name or one of its folders.
 func caseCollision(name, part, other string) *diag.Diagnostic {
 	what := "path"
 	if part != name {
@@ -313,8 +305,8 @@ func caseCollision(name, part, other string) *diag.Diagnostic {
 	return d
 }
 
-// list is the listing of a folder, nil where it is none. It decides existence
-// by the names that are there, so that case matters on every system.
+// list returns the entries of a folder, or nil. Using listings makes lookups case-sensitive
+// everywhere.
 func (t *tree) list(dir string) map[string]bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -341,8 +333,7 @@ func (t *tree) note(name string, entry fs.DirEntry) {
 	}
 }
 
-// byName are the paths of the files in the folders that were listed, by their last
-// part.
+// byName groups the files in all listed folders by base name.
 func (t *tree) byName() map[string][]string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -357,8 +348,7 @@ func (t *tree) byName() map[string][]string {
 	return out
 }
 
-// isFolder reports whether an entry of a listing is a folder, or a symbolic link
-// to one.
+// isFolder reports whether an entry is a folder or a symbolic link to one.
 func isFolder(fsys fs.FS, name string, entry fs.DirEntry) bool {
 	if entry.Type()&fs.ModeSymlink == 0 {
 		return entry.IsDir()
@@ -367,8 +357,7 @@ func isFolder(fsys fs.FS, name string, entry fs.DirEntry) bool {
 	return err == nil && info.IsDir()
 }
 
-// find looks a path up. fold is the path as it is really spelt where the
-// given one is right but for case.
+// find looks up a path. If only the case is wrong, fold is the correct spelling.
 func (t *tree) find(name string) (exists, isDir bool, fold string) {
 	if name == "." {
 		return true, true, ""
@@ -401,7 +390,7 @@ func (t *tree) find(name string) (exists, isDir bool, fold string) {
 	return true, isDir, ""
 }
 
-// collectionRoot is the folder of a collection glob: the part before its first wildcard.
+// collectionRoot returns the folder before the first wildcard in a glob.
 func collectionRoot(glob string) string {
 	base, _ := doublestar.SplitPattern(glob)
 	return base

@@ -13,10 +13,8 @@ import (
 	"atelier/internal/source"
 )
 
-// A Loader keeps parsed documents between loads, so that of a tree in which one
-// file changed one file is parsed, and, where the file system tells what changed,
-// read. Parsed documents are immutable and shared by the corpora that a loader
-// gives. Its zero value is ready for use, by several goroutines at once.
+// A Loader caches parsed documents between loads, so that only changed files are parsed again. The
+// corpora share these immutable documents. The zero value is ready for concurrent use.
 type Loader struct {
 	// Part, if it is set, is called with each part of the corpus while the documents of that
 	// part are open. A corpus within the limit has only one part: itself.
@@ -38,24 +36,23 @@ type Loader struct {
 
 // parsed is a document and what it was parsed from.
 type parsed struct {
-	size    int // of its content, which a document that isn't text doesn't have
+	size    int // of the file, which may not be valid text
 	doc     *parse.Document
 	version version
-	settled bool // a later change of the file changes its version
+	settled bool // any later write will change the version
 }
 
-// A version is the state of a file as a file system tells it: two contents with
-// one version were written within a tick of its clock.
+// A version identifies the state of a file. Only writes within one clock tick can share a version.
 type version struct {
 	device, inode uint64
 	size          int64
-	changed       int64 // the time of the change of content or attributes, in ns
+	changed       int64 // ctime, in nanoseconds
 }
 
-// tick is more than the clock of any file system takes to move on.
+// tick is the coarsest timestamp resolution of any file system.
 const tick = 2 * time.Second
 
-// Load is like the function of that name.
+// Load is like [Load], but uses the loader's cache and settings.
 func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Corpus, error) {
 	t, err := walk(fsys, cfg, &l.drawings)
 	if err != nil {
@@ -106,8 +103,7 @@ func (l *Loader) atOnce(ctx context.Context, c *Corpus) error {
 	return nil
 }
 
-// known is the document that a file was parsed to, where its version proves that
-// it has not changed since, else nil.
+// known returns the cached document if its version proves that the file is unchanged, or nil.
 func (l *Loader) known(t *tree, name string) *parse.Document {
 	v, ok := t.versions[name]
 	if _, edited := t.edited[name]; edited || !ok {
@@ -121,7 +117,7 @@ func (l *Loader) known(t *tree, name string) *parse.Document {
 	return nil
 }
 
-// read parses a file, or finds what its content was parsed to before.
+// read reads a file and parses it, unless its content is unchanged.
 func (l *Loader) read(t *tree, name string, ids []string) *parse.Document {
 	content, fault := t.content(name)
 	if fault != nil {
@@ -136,8 +132,8 @@ func (l *Loader) read(t *tree, name string, ids []string) *parse.Document {
 			known.doc.DropTree()
 		}
 	}
-	// The tree's clock stood at least at its newest change when the file was
-	// read. Where the file's own was as new, another may have the same time.
+	// The newest change in the tree is a lower bound for the current time. A file that changed
+	// within a tick of it could change again and keep its timestamp.
 	known.version, known.settled = t.versions[name]
 	known.settled = known.settled && t.newest-known.version.changed > int64(tick)
 	l.mu.Lock()

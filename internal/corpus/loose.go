@@ -7,14 +7,14 @@ import (
 	"atelier/internal/parse"
 )
 
-// A LooseLink is text that was meant as a link and is none.
+// A LooseLink is text that was meant as a link but doesn't render as one.
 type LooseLink struct {
 	parse.LooseLink
-	// Exists says that the file is there which the destination names.
+	// Exists is set if the destination exists.
 	Exists bool
 }
 
-// readLooseLinks finds what was meant as a link in the document and is none.
+// readLooseLinks finds the malformed links in the document.
 func (r *resolver) readLooseLinks() {
 	d := r.d
 	var labels []LooseLink
@@ -22,8 +22,7 @@ func (r *resolver) readLooseLinks() {
 		switch {
 		case placeholder(l.Destination):
 		case l.Gap.Len() > 0 || l.Swapped[0].Len() > 0:
-			// Words in parentheses may follow a text in brackets: only what leads
-			// somewhere was meant as a link.
+			// Parentheses can follow brackets in ordinary prose, so require a real destination.
 			if r.leads(l.Destination) {
 				d.LooseLinks = append(d.LooseLinks, LooseLink{LooseLink: l, Exists: true})
 			}
@@ -37,15 +36,14 @@ func (r *resolver) readLooseLinks() {
 		}
 	}
 	labels = r.loseDefinitions(labels)
-	const many = 20 // nobody forgets to define so many: in other trees they are the names of tests
+	const many = 20 // more than this are probably test names, not forgotten labels
 	if (r.c.HoldsDomains() || len(labels) <= many) && !bracketsAreTags(d, d.Tags, len(labels)) {
 		d.LooseLinks = append(d.LooseLinks, labels...)
 		slices.SortStableFunc(d.LooseLinks, func(a, b LooseLink) int { return a.Span.Start - b.Span.Start })
 	}
 }
 
-// leads reports whether a destination is an address on the web, a file, or a part of
-// the document.
+// leads reports whether a destination is a URL, an existing file, or an existing anchor.
 func (r *resolver) leads(destination string) bool {
 	if external(destination) {
 		return true
@@ -57,17 +55,15 @@ func (r *resolver) leads(destination string) bool {
 	return strings.Trim(pathOf(destination), "./") != "" && r.fileExists(destination)
 }
 
-// bracketsAreTags reports whether a document sets words in brackets as a habit,
-// as minutes do with who speaks: "sync the teams [nice to have][jane]". It
-// defines no label, and texts in brackets stand alone in it more often than
-// before a label.
+// bracketsAreTags reports whether a document habitually uses brackets as tags, as in "sync the
+// teams [nice to have][jane]". Such a document defines no labels and has many lone brackets.
 func bracketsAreTags(d *Document, alone, labels int) bool {
-	const few = 3 // so many are no habit yet
+	const few = 3
 	return len(d.LinkDefs) == 0 && len(d.LostDefinitions) == 0 && alone > max(few, labels)
 }
 
-// loseDefinitions takes the labels out that a line of a paragraph was meant to
-// define. The fault is that line, the first of its paragraph.
+// loseDefinitions removes the labels that have a malformed definition, and records the first such
+// definition in each paragraph instead.
 func (r *resolver) loseDefinitions(labels []LooseLink) []LooseLink {
 	if len(labels) == 0 {
 		return nil
@@ -78,7 +74,7 @@ func (r *resolver) loseDefinitions(labels []LooseLink) []LooseLink {
 		}
 		lost := b.LostDefinitions(r.d.File)
 		missed := false
-		completed := len(lost) > 0 && placeholder(lost[0].Destination) // by the generator of the site
+		completed := len(lost) > 0 && placeholder(lost[0].Destination) // by the site generator
 		for _, l := range lost {
 			n := len(labels)
 			labels = slices.DeleteFunc(labels, func(loose LooseLink) bool { return l.Defines(loose.Label) })

@@ -11,11 +11,10 @@ import (
 	"atelier/internal/parse"
 )
 
-// A Manifest lists every document in authoring order, and the back-links that
-// are acknowledged.
+// A Manifest lists the documents in authoring order, and the acknowledged back-links.
 type Manifest struct {
 	Document *Document
-	// Rows are in authoring order: by Since, then as they stand.
+	// Rows are sorted by Since, then by position.
 	Rows []*ManifestRow
 	Acks []*Acknowledgement
 	// Tables are its tables of documents.
@@ -31,8 +30,7 @@ type Manifest struct {
 type ManifestRow struct {
 	*parse.Row
 	Path, Title string
-	// Since is the zero value where SinceText isn't a milestone: such a row has the place of the
-	// row above it.
+	// Since is zero if SinceText is invalid. Such a row sorts with the row above it.
 	Since     Since
 	SinceText string
 	Planned   bool
@@ -42,17 +40,16 @@ type ManifestRow struct {
 	order Since
 	// Defines is the folder of the domain whose principles the document defines, or "".
 	Defines string
-	// Exists says that the tree has a file of that very path.
+	// Exists is set if a file has exactly this path.
 	Exists bool
-	// TitleCell and the others are the cells of the row, nil where the row or
-	// the table lacks them.
+	// A cell is nil if the row or the table doesn't have it.
 	TitleCell, SinceCell, StatusCell *parse.Block
 }
 
-// NoPhase is what the column Since says of a document that no phase has.
+// NoPhase is the value of the Since column for a document without a phase.
 const NoPhase = "–"
 
-// afterAll is the place of such documents: after those of all phases.
+// afterAll sorts documents without a phase last.
 var afterAll = Since{Major: math.MaxInt}
 
 // Unphased reports whether the row says that its document belongs to no phase.
@@ -100,13 +97,13 @@ func ParseSince(text string) (Since, bool) {
 	return s, true
 }
 
-// number reads digits alone: no sign, and no more of them than any count has.
+// number parses an unsigned decimal number that fits in 31 bits.
 func number(text string) (int, bool) {
 	n, err := strconv.ParseUint(text, 10, 31)
 	return int(n), err == nil
 }
 
-// RowOf is the row of a path, or nil.
+// RowOf returns the row of a path, or nil.
 func (m *Manifest) RowOf(name string) *ManifestRow {
 	if m == nil {
 		return nil
@@ -179,8 +176,8 @@ func (c *Corpus) readManifest() {
 	}
 }
 
-// readDocuments reads the rows of a table of documents. A row without a valid phase has the
-// place of the row above, which is given for the first row and returned for the last one.
+// readDocuments reads one manifest table. A row without a valid phase sorts with the row above it,
+// so last carries the phase from one table to the next.
 func (m *Manifest) readDocuments(t *Table, last Since) Since {
 	m.Tables = append(m.Tables, t.Table)
 	for _, row := range t.Rows {
@@ -203,8 +200,8 @@ func (m *Manifest) readDocuments(t *Table, last Since) Since {
 	return last
 }
 
-// acknowledged is the document that a cell names. The folder of a domain stands for
-// the document with its principles.
+// acknowledged returns the document that a cell names. A domain folder means its principles
+// document.
 func (c *Corpus) acknowledged(name string) string {
 	if c.byPath[name] != nil || c.Manifest.byPath[name] != nil {
 		return name
@@ -216,11 +213,11 @@ func (c *Corpus) acknowledged(name string) string {
 	return name
 }
 
-// DocumentPath is the path that a cell names, with its ending.
+// DocumentPath cleans the path in a cell and adds ".md" if needed.
 func DocumentPath(text string) string {
 	text = path.Clean(strings.Trim(text, "` "))
 	if len(text) > 1 {
-		text = strings.TrimPrefix(text, "/") // from the root, as all of them are
+		text = strings.TrimPrefix(text, "/") // all paths are relative to the root
 	}
 	if text == "." || strings.HasSuffix(text, ".md") {
 		return text

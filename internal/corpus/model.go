@@ -9,9 +9,8 @@ import (
 	"atelier/internal/source"
 )
 
-// The types below are the linked corpus as JSON: the output of `atelier model`
-// and the site's atelier.json. Lines and columns count from 1, offsets are
-// bytes of the file on disk.
+// These types define the output of `atelier model` and the site's atelier.json. Lines and columns
+// are 1-based, and offsets count bytes on disk.
 
 // A Model is the whole corpus.
 type Model struct {
@@ -25,8 +24,7 @@ type Model struct {
 	Mentions      map[string]Mentioned `json:"mentions"`
 }
 
-// DomainModel is a domain with its principles; the core document is one too,
-// with cores and no principles.
+// DomainModel is a domain with its principles, or the core document with its core principles.
 type DomainModel struct {
 	Name       string           `json:"name"`
 	Path       string           `json:"path"`
@@ -85,7 +83,7 @@ type HeadingModel struct {
 	Anchor string `json:"anchor"`
 }
 
-// SectionModel is a heading whose parenthesis says what its section is about.
+// SectionModel is a heading with an annotation.
 type SectionModel struct {
 	HeadingModel
 	Principles []string `json:"principles"`
@@ -101,7 +99,7 @@ type CodeBlockModel struct {
 	Language string `json:"language"`
 }
 
-// TableModel is a table, every cell kept.
+// TableModel is a table with all its cells.
 type TableModel struct {
 	Line   int        `json:"line"`
 	Header []string   `json:"header"`
@@ -136,8 +134,7 @@ type CoverageModel struct {
 	Untouched []string `json:"untouched"`
 }
 
-// AntiPatternModel is a registered anti-pattern, or one that documents name
-// without a register.
+// AntiPatternModel is an anti-pattern that is registered or only mentioned.
 type AntiPatternModel struct {
 	ID         string       `json:"id"`
 	Registered bool         `json:"registered"`
@@ -148,8 +145,7 @@ type AntiPatternModel struct {
 	Uses       []PlaceModel `json:"uses"`
 }
 
-// RegisterModel is a register id: one defined in a register, or one that
-// documents name without.
+// RegisterModel is an id that is registered or only mentioned.
 type RegisterModel struct {
 	ID         string       `json:"id"`
 	Kind       RegisterKind `json:"kind,omitempty"`
@@ -168,7 +164,7 @@ type PlaceModel struct {
 	Column int    `json:"column"`
 }
 
-// OriginModel is the place of a reference.
+// OriginModel is the location of a reference.
 type OriginModel struct {
 	PlaceModel
 	EndLine     int `json:"endLine"`
@@ -205,14 +201,13 @@ type PhaseMentionModel struct {
 	Text  string `json:"text"`
 }
 
-// Mentioned counts the principle and core mentions of a document, definitions
-// included, paths and phases not.
+// Mentioned counts a document's principle and core mentions, including definitions.
 type Mentioned struct {
 	Principle int `json:"principle"`
 	Core      int `json:"core"`
 }
 
-// Model is the corpus as JSON-ready values.
+// Model returns the corpus as JSON-ready values.
 func (c *Corpus) Model() *Model {
 	m := c.modelWithoutLists()
 	for _, d := range c.Documents {
@@ -222,7 +217,7 @@ func (c *Corpus) Model() *Model {
 	return m
 }
 
-// modelWithoutLists is the model without documents and references, which are most of it.
+// modelWithoutLists returns the model without documents and references, which are most of it.
 func (c *Corpus) modelWithoutLists() *Model {
 	m := &Model{
 		Schema: 1, Domains: []DomainModel{}, Documents: []DocumentModel{}, AntiPatterns: []AntiPatternModel{},
@@ -354,7 +349,7 @@ func coverageModel(d *Document, claim *parse.CoverageClaim) *CoverageModel {
 	return &CoverageModel{Line: d.File.Line(claim.Span.Start), Touched: CoreIDs(touched), Of: claim.Of, Untouched: CoreIDs(untouched)}
 }
 
-// jsonMap turns the nested maps of YAML into ones that JSON can hold.
+// jsonMap converts nested YAML maps so that they can be encoded as JSON.
 func jsonMap(values map[string]any) map[string]any {
 	if values == nil {
 		return nil
@@ -367,7 +362,7 @@ func jsonMap(values map[string]any) map[string]any {
 }
 
 func jsonValue(v any, depth int) any {
-	const deepest = 32 // aliases may share values without end
+	const deepest = 32 // YAML aliases can nest without limit
 	if depth > deepest {
 		return nil
 	}

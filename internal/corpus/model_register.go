@@ -5,8 +5,7 @@ import (
 	"slices"
 )
 
-// antiPatternModels are the registered anti-patterns in the register's order,
-// then those that documents only name.
+// antiPatternModels returns the registered anti-patterns in order, then the unregistered ones.
 func (c *Corpus) antiPatternModels() []AntiPatternModel {
 	out := []AntiPatternModel{}
 	for _, a := range c.AntiPatterns {
@@ -25,8 +24,7 @@ func (c *Corpus) antiPatternModels() []AntiPatternModel {
 	return out
 }
 
-// registerModels are the ids of the registers in their order, then those that
-// documents only name.
+// registerModels returns the registered ids in order, then the unregistered ones.
 func (c *Corpus) registerModels() []RegisterModel {
 	out := []RegisterModel{}
 	for _, r := range c.Registers {

@@ -9,9 +9,8 @@ import (
 	"slices"
 )
 
-// WriteModel writes the model as JSON, with the addresses of its parts. The references take
-// more room than the corpus itself, so they are written as they come. WriteModel opens closed
-// documents: see [Corpus.Open].
+// WriteModel streams the model and its URLs as JSON, because the references are larger than the
+// corpus itself. It opens closed documents: see [Corpus.Open].
 func (c *Corpus) WriteModel(ctx context.Context, w io.Writer, urls any) error {
 	m, out := c.modelWithoutLists(), bufio.NewWriter(w)
 	var documents [][]byte
@@ -26,7 +25,7 @@ func (c *Corpus) WriteModel(ctx context.Context, w io.Writer, urls any) error {
 				}
 				documents = append(documents, document)
 				for some := range slices.Chunk(m.referencesOf(d), 100) {
-					list, _ := json.Marshal(some) // they have only texts and integers
+					list, _ := json.Marshal(some) // strings and integers can't fail to encode
 					out.WriteString(comma)
 					out.Write(list[1 : len(list)-1])
 					comma = ","

@@ -12,8 +12,7 @@ import (
 	"atelier/internal/source"
 )
 
-// A Named is what a person's name for a part of the corpus means. One of its
-// fields is set; a domain is its first-principles document.
+// A Named is the result of a lookup. One field is set; for a domain, it is the principles document.
 type Named struct {
 	Principle   *Principle
 	Core        *Core
@@ -22,11 +21,9 @@ type Named struct {
 	Document    *Document
 }
 
-// Lookup finds what a name means, ignoring case. A principle is "messaging P4" or
-// "messaging/P4", with an optional title, or just "P4" if that is unique. Other names are "C3",
-// register ids, anti-patterns, domains, and paths or their endings. It returns an empty [Named]
-// for an unknown name. It returns an error for an ambiguous name, or for a wrong number, title,
-// or id.
+// Lookup finds a principle ("messaging P4", "messaging/P4", or "P4"), core principle, id,
+// anti-pattern, domain, or document. It returns an empty [Named] if the name is unknown. An
+// ambiguous name is an error, and so is a wrong number, title, or id.
 func (c *Corpus) Lookup(name string) (Named, error) {
 	name = source.OneLine(strings.ReplaceAll(name, "`", ""))
 	name = strings.Trim(strings.TrimPrefix(name, "./"), "/")
@@ -52,8 +49,7 @@ func (c *Corpus) Lookup(name string) (Named, error) {
 	return Named{Document: document}, err
 }
 
-// NumberedName splits "messaging P4 Title", "messaging/P4" or "C3" at the number
-// behind a letter.
+// NumberedName splits "messaging P4 Title", "messaging/P4", or "C3" around the letter and number.
 func NumberedName(name string, letter byte) (before string, number int, after string, ok bool) {
 	for i := 0; i < len(name); i++ {
 		if name[i]|0x20 != letter|0x20 || i > 0 && name[i-1] != ' ' && name[i-1] != '/' {
@@ -82,14 +78,13 @@ func (c *Corpus) lookupCore(name string) (Named, error) {
 	return Named{Core: core}, sameTitle(core.ID(), core.Title, title)
 }
 
-// namesCore reports whether a name is that of the core document or its folder.
+// namesCore reports whether a name refers to the core document or its folder.
 func (c *Corpus) namesCore(name string) bool {
 	folder := path.Dir(c.Core.Path)
 	return name == c.Core.Path || name == folder || name == path.Base(folder)
 }
 
-// sameTitle holds a title that was copied along with a number against the real
-// one.
+// sameTitle returns an error if a title is given and doesn't match.
 func sameTitle(id, title, given string) error {
 	if given == "" || strings.EqualFold(strings.Trim(given, ".() "), title) {
 		return nil
@@ -145,9 +140,8 @@ func idRange(defs []*parse.Definition) string {
 	return slices.MinFunc(defs, byNumber).ID + " to " + slices.MaxFunc(defs, byNumber).ID
 }
 
-// lookupDomain is the domain of a name or folder, in any case. A name that several
-// domains have is an error with the names to choose from, each with the rest of
-// what was asked for.
+// lookupDomain finds a domain by name or folder. If the name is ambiguous, the error lists the
+// choices, each followed by rest.
 func (c *Corpus) lookupDomain(name, rest string) (*Domain, error) {
 	for _, name := range []string{name, strings.ToLower(name)} {
 		if named := c.DomainsNamed(name); len(named) > 1 {
@@ -180,8 +174,7 @@ func (c *Corpus) lookupID(name string) (Named, error) {
 	return Named{}, fmt.Errorf("no register defines %s; the ids run from %s to %s", id, first, last)
 }
 
-// lookupDocument is the document at a path, with or without its ending, from the
-// root or below a folder; of several paths that end so it is an error.
+// lookupDocument finds a document by its path or a unique suffix of it. The extension is optional.
 func (c *Corpus) lookupDocument(name string) (*Document, error) {
 	if d := cmp.Or(c.byPath[name], c.byPath[name+".md"]); d != nil {
 		return d, nil
@@ -198,7 +191,7 @@ func (c *Corpus) lookupDocument(name string) (*Document, error) {
 	return nil, fmt.Errorf("%d documents have this name: choose one, for example %q or %q", len(found), found[0].Path, found[1].Path)
 }
 
-// Names are the names that the corpus knows, for suggestions.
+// Names returns the names that the corpus knows, for suggestions.
 func (c *Corpus) Names() []string {
 	out := source.Map(c.Cores, (*Core).ID)
 	for _, d := range c.Domains {

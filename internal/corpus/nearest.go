@@ -12,8 +12,7 @@ import (
 	"atelier/internal/source"
 )
 
-// nearestAntiPattern is the registered id within two letters of a slug, and
-// whether there is any; where two are equally near it names neither.
+// nearestAntiPattern finds the closest registered id within two edits. On a tie, id is "".
 func (c *Corpus) nearestAntiPattern(slug string) (id string, found bool) {
 	const bound = 2
 	best := bound + 1
@@ -28,17 +27,16 @@ func (c *Corpus) nearestAntiPattern(slug string) (id string, found bool) {
 	return id, best <= bound
 }
 
-// guesses bounds the comparisons that look for what was meant: each is cheap, but
-// a tree of broken links has as many as links times names.
+// guesses is a budget of comparisons for suggestions, which would otherwise take quadratic time.
 type guesses int
 
-// The guesses of a document, about ids and anchors, and of a run, about paths.
+// The budgets per document (for anchors and names) and per run (for paths).
 const (
 	guessesOfDocument guesses = 1 << 16
 	guessesOfRun      guesses = 1 << 19
 )
 
-// distance is that of two names while guesses are left, more than bound afterwards.
+// distance returns the edit distance, or bound+1 once the budget is spent.
 func (g *guesses) distance(a, b string, bound int) int {
 	if *g == 0 {
 		return bound + 1
@@ -47,9 +45,7 @@ func (g *guesses) distance(a, b string, bound int) int {
 	return EditDistance(a, b, bound)
 }
 
-// suggestPaths gives references to nothing the path that was probably meant. A path
-// that is gone is often named in many places, so this is done once for all
-// documents, in their order.
+// suggestPaths suggests a path for each dangling reference. It searches once per missing path.
 func (c *Corpus) suggestPaths(lost []*Reference) {
 	if len(lost) == 0 {
 		return
@@ -71,8 +67,7 @@ func (c *Corpus) suggestPaths(lost []*Reference) {
 	}
 }
 
-// doubtGenerated marks references to files that git ignores, because the build of the site
-// of a tree without domains writes these files.
+// doubtGenerated marks references to git-ignored files as unsure, because a build may create them.
 func (c *Corpus) doubtGenerated(lost []*Reference) {
 	if c.Config.AskGit == nil || c.HoldsDomains() || len(lost) == 0 {
 		return
@@ -90,11 +85,10 @@ type pathSearch struct {
 	documents []string            // paths of written and planned documents
 	found     map[string]string   // earlier results
 	files     map[string][]string // paths by their last part
-	entries   map[string][]string // what is in a folder and is no document, sorted
+	entries   map[string][]string // the sorted entries of each folder, except documents
 }
 
-// near is the path within a number of edits of a name among candidates, and the
-// number that a nearer one would have at most.
+// near returns the closest candidate within bound edits, and the bound for an even closer one.
 func (s *pathSearch) near(name string, candidates []string, bound int) (best string, closer int) {
 	for _, candidate := range candidates {
 		if s.left == 0 || bound <= 0 {
@@ -107,9 +101,8 @@ func (s *pathSearch) near(name string, candidates []string, bound int) (best str
 	return best, bound
 }
 
-// nearest returns the likely intended path for a missing one, or "". It prefers a document, or
-// a file in the same folder, whose name differs by at most a fifth. Otherwise, it uses the only
-// file with the same name in another folder.
+// nearest suggests a replacement for a missing path, or returns "". It tries similarly named
+// documents and sibling files, then a file with the same name in another folder.
 func (s *pathSearch) nearest(name string) string {
 	page := !namesFile(name)
 	if rest, ok := strings.CutSuffix(name, ".html"); ok {
@@ -137,7 +130,7 @@ func (s *pathSearch) nearest(name string) string {
 	return best
 }
 
-// inFolder are the paths in a folder that are no documents.
+// inFolder returns the paths in a folder, except documents.
 func (s *pathSearch) inFolder(dir string) []string {
 	if out, known := s.entries[dir]; known {
 		return out
@@ -152,9 +145,7 @@ func (s *pathSearch) inFolder(dir string) []string {
 	return out
 }
 
-// SameNumbers reports whether two names hold the same digits in the same order.
-// Names that differ in a number, such as "aip-121" and "aip-123", name different
-// things, however near they are.
+// SameNumbers reports whether two names have the same digits. "aip-121" isn't a typo of "aip-123".
 func SameNumbers(a, b string) bool {
 	return keepLower(a, unicode.IsDigit) == keepLower(b, unicode.IsDigit)
 }

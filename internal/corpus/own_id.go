@@ -10,10 +10,9 @@ import (
 	"atelier/internal/parse"
 )
 
-// Teams can have ids of their own for principles, such as SEC-001, and leave out core principles.
+// Teams can use their own principle ids, such as SEC-001, and leave out core principles.
 
-// domainWith is the domain that defines the principle with an id, or else ids with its prefix. The domain of
-// the document comes first.
+// domainWith returns the domain that defines an id, or else its prefix. It tries own first.
 func (c *Corpus) domainWith(m *parse.Mention, own *Domain) *Domain {
 	if own != nil && own.Principle(m.Number) != nil && strings.HasPrefix(own.Principle(m.Number).ID(), m.Prefix+"-") {
 		return own
@@ -21,7 +20,7 @@ func (c *Corpus) domainWith(m *parse.Mention, own *Domain) *Domain {
 	return cmp.Or(c.owners[m.Prefix+"-"+strconv.Itoa(m.Number)], c.owners[m.Prefix])
 }
 
-// findOwners notes which domains define the ids with a prefix.
+// findOwners records which domains define the ids with a prefix.
 func (c *Corpus) findOwners() {
 	c.owners = map[string]*Domain{}
 	for _, d := range c.Domains {
@@ -50,7 +49,7 @@ func (c *Corpus) lookupPrincipleID(name string) (Named, error) {
 	return Named{}, fmt.Errorf("%s has no %s: %s", d.Name, m.Text, d.extent())
 }
 
-// usesCores finds the value of HasCores.
+// usesCores computes HasCores.
 func (c *Corpus) usesCores() bool {
 	return c.Core != nil || slices.ContainsFunc(c.Domains, func(d *Domain) bool {
 		text := d.First.Text()

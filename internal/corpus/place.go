@@ -10,9 +10,8 @@ import (
 // InCollection reports whether a path belongs to a collection.
 func (c *Corpus) InCollection(name string) bool { return c.inCollection(name) }
 
-// DomainFolder is the folder of the domain that a path belongs to: of one that
-// exists, of one that the manifest plans, or else the first folder below its
-// collection. It is "" outside of collections and for core.
+// DomainFolder returns the folder of the existing or planned domain that contains a path, or else
+// the top folder within its collection. It returns "" for core and outside collections.
 func (c *Corpus) DomainFolder(name string) string {
 	if d := c.byPath[name]; d != nil && d.Domain != nil && d.Domain.Path == name[:max(0, strings.LastIndexByte(name, '/'))] {
 		return d.Domain.Path
@@ -46,8 +45,8 @@ func inFolder(name, dir string) bool {
 	return ok && (rest == "" || rest[0] == '/')
 }
 
-// SlugDomain is the name of the domain at the head of an anti-pattern id, one
-// that exists or that the manifest lists, the longest first; "" where there is
+// SlugDomain returns the longest existing or listed domain name that starts an anti-pattern id, or
+// "".
 func (c *Corpus) SlugDomain(id string) string {
 	return slugPrefix(id, func(name string) bool { return c.domainName[name] != nil || c.Manifest.listsDomain(name) })
 }

@@ -8,9 +8,8 @@ import (
 	"atelier/internal/config"
 )
 
-// IsRoot reports whether a folder without a configuration is the root of a corpus: a
-// domain is in one of the usual places, or the manifest lists one. Other projects have
-// a folder "domains" and a MANIFEST.md too.
+// IsRoot reports whether a folder without a configuration is a corpus root. It must have or list a
+// domain, because other projects can also have a "domains" folder or a MANIFEST.md.
 func IsRoot(fsys fs.FS) bool {
 	cfg := config.Default()
 	if manifest, _ := content(fsys, cfg.Manifest); bytes.Contains(manifest, []byte("first-principles")) {
@@ -26,6 +25,6 @@ func IsRoot(fsys fs.FS) bool {
 	return false
 }
 
-// Strays are the paths of the files with the name for principles that belong to no
-// collection, and so aren't read.
+// Strays returns the principles documents that aren't read because they are outside all
+// collections.
 func (c *Corpus) Strays() []string { return c.tree.strays }

@@ -16,10 +16,8 @@ import (
 	"atelier/internal/source"
 )
 
-// published are the endings of the files that the site copies if a document links
-// them. None of these types can run a script in a browser, except SVG, whose content
-// is checked. HTML, JavaScript, and XML can, and browsers may guess HTML for a type
-// that they don't know.
+// published lists the extensions of linked files that the site copies. Of these, only SVG can run
+// scripts, so its content is checked. Unknown types are unsafe: browsers may treat them as HTML.
 var published = []string{
 	"png", "jpg", "jpeg", "gif", "webp", "avif", "apng", "bmp", "ico", "svg", "tif", "tiff",
 	"pdf", "txt", "csv", "tsv", "json", "yaml", "yml",
@@ -36,8 +34,7 @@ const MaxAssetSize = 100 << 20
 // maxDrawing is the size in bytes of the largest SVG file whose content is checked.
 const maxDrawing = 16 << 20
 
-// unread says why atelier reads nothing at a path, whatever the collections are, or
-// "".
+// unread returns the reason why a path is never read, regardless of collections, or "".
 func unread(cfg *config.Config, name string) string {
 	if config.Hidden(name) {
 		return "it is hidden or in a hidden folder"
@@ -56,7 +53,7 @@ func unread(cfg *config.Config, name string) string {
 	return ""
 }
 
-// unpublished says why the site has no copy of a file that is not a document, or "".
+// unpublished returns the reason why the site doesn't copy an asset, or "".
 func (t *tree) unpublished(cfg *config.Config, name string) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -96,7 +93,7 @@ func (t *tree) judgeAsset(cfg *config.Config, name string) string {
 	return ""
 }
 
-// drawings are the SVG files that were checked, by their content. Loads share them.
+// drawings caches the results of SVG checks by content, across loads.
 type drawings struct{ checked sync.Map }
 
 func (d *drawings) fault(content []byte) string {
@@ -112,11 +109,10 @@ func (d *drawings) fault(content []byte) string {
 	return fault
 }
 
-// active are the elements that run scripts or load pages, in SVG or in HTML in it.
+// active lists the SVG and HTML elements that run scripts or load pages.
 var active = []string{"script", "handler", "listener", "iframe", "frame", "object", "embed", "applet", "link", "meta", "base", "form", "portal"}
 
-// inert is an error if an SVG file could run a script when somebody opens it in a
-// browser.
+// inert returns an error if an SVG file could run a script in a browser.
 func inert(content []byte) error {
 	decoder := xml.NewDecoder(bytes.NewReader(content))
 	for {
@@ -150,11 +146,11 @@ func inert(content []byte) error {
 	}
 }
 
-// refers are the attributes that can give an element another address.
+// refers lists the attributes that can set an element's URL.
 var refers = map[string]bool{"href": true, "to": true, "from": true, "by": true, "values": true}
 
-// embedsXML reports whether a value has a drawing in its address. As an image, it runs
-// no scripts; as a part of another drawing, which the element use makes it, it can.
+// embedsXML reports whether a value has a data URL with XML. That is safe in <image>, but not in
+// <use>.
 func embedsXML(value string) bool {
 	_, data, found := strings.Cut(squeezed(value), "data:")
 	return found && strings.Contains(data, "xml")

@@ -5,7 +5,7 @@ import (
 	"atelier/internal/source"
 )
 
-// Status says what became of a reference.
+// Status is the result of resolving a reference.
 type Status string
 
 // The statuses of references.
@@ -51,59 +51,52 @@ const (
 // A Reference is a mention or link, and what it names.
 type Reference struct {
 	From *Document
-	// Mention or Link is set, the other nil.
+	// Exactly one of Mention and Link is set.
 	Mention *parse.Mention
 	Link    *parse.Link
 	Kind    ReferenceKind
 	Span    source.Span
 	Text    string
 	Status  Status
-	// Path is the path of the target as resolved; for a dangling reference
-	// the path looked for.
+	// Path is the resolved path of the target, even if it doesn't exist.
 	Path string
-	// Target is the document it names, or nil; Asset says that Path is
-	// another file of the tree.
+	// Target is the target document, or nil. Asset is set if Path is another published file.
 	Target *Document
 	Asset  bool
-	// Withheld says why the site has no copy of the file that Path is, or "".
+	// Withheld is the reason why the site doesn't publish Path, or "".
 	Withheld string
 	// Anchor is the fragment in the target, without "#".
 	Anchor      string
 	Principle   *Principle
 	Core        *Core
 	AntiPattern *AntiPattern
-	// Entry is the registered id; of a range that of the first id which is
-	// registered, Entries those of all, and MissingIDs the ids that no
-	// register has.
+	// Entries are the registered ids, starting with Entry. MissingIDs are the other ids.
 	Entry      *Entry
 	Entries    []*Entry
 	MissingIDs []string
-	// Domain is the domain that a principle or domain reference speaks of,
-	// where it exists.
+	// Domain is the domain of the target, or nil.
 	Domain *Domain
 	Role   Role
 	// Suggestion is the nearest thing that exists, or "".
 	Suggestion string
 	Generated  bool
-	// InLink says that it is part of the text of a link to the same target,
-	// which says the same a second time.
+	// InLink is set if the mention is inside a link to the same target.
 	InLink bool
 
-	// usesLabel says that it is a link by label, and definesLabel that it is the definition of
-	// a label. Readers see the links, but rules judge the definition.
+	// usesLabel marks a reference link, and definesLabel its definition, which rules check.
 	usesLabel, definesLabel bool
-	// afterPath says that it is a number directly after the path of its document.
+	// afterPath means that it is a number directly after the path of its document.
 	afterPath bool
 
 	Fault Fault
-	// Page says that a link names the published page of Target, and not its file.
+	// Page means that a link names the published page of Target, and not its file.
 	Page bool
-	// Unsure says that the link may work on the site that publishes the tree.
+	// Unsure means that the link may work on the site that publishes the tree.
 	Unsure bool
 	Bare   bool
 }
 
-// A Role says where in its document a reference is, and so what it is for.
+// A Role is the purpose of a reference, based on where it appears.
 type Role string
 
 // The roles of references.
@@ -116,7 +109,7 @@ const (
 	InRelation  Role = "relates"
 	InRegister  Role = "registers"
 	Defines     Role = "defines"
-	// InFrontMatter is that of Document.Requirements alone.
+	// InFrontMatter is only used in Document.Requirements.
 	InFrontMatter Role = "meets"
 )
 

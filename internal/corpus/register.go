@@ -6,9 +6,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// defaultPrefixes are the prefixes of register ids that are known without a
-// register. The last two are those of requirements, which tell a phase from a
-// principle ("P4 ATELIER-110").
+// defaultPrefixes are recognized even without a register.
 var defaultPrefixes = map[string]bool{"D": true, "IDEATE": true, "ATELIER": true, "NFR": true}
 
 var requirementPrefixes = map[string]bool{"ATELIER": true, "NFR": true}
@@ -72,7 +70,7 @@ func (c *Corpus) readAntiPatterns(t *Table) {
 		}
 		a.Domain = c.domainName[slugPrefix(a.ID, func(name string) bool { return c.domainName[name] != nil })]
 		c.AntiPatterns = append(c.AntiPatterns, a)
-		// Any other text is a finding, and would end up in addresses and ids of the site.
+		// A malformed id must not end up in the site's URLs and anchors.
 		if c.antiByID[a.ID] == nil && parse.IsSlug(a.ID) {
 			c.antiByID[a.ID] = a
 			if name := strings.TrimPrefix(a.ID, c.SlugDomain(a.ID)+"-"); strings.Contains(name, "-") {
@@ -82,8 +80,7 @@ func (c *Corpus) readAntiPatterns(t *Table) {
 	}
 }
 
-// linkAntiPatterns reads, from resolved references, what each anti-pattern
-// breaches and where its home is.
+// linkAntiPatterns fills in each anti-pattern's principles and home from the resolved references.
 func (c *Corpus) linkAntiPatterns() {
 	if len(c.AntiPatterns) == 0 {
 		return

@@ -12,7 +12,7 @@ import (
 )
 
 // nameDomains learns the domains that exist only in path references or in the
-// manifest, so that "edge/iot.md" in prose is recognised before edge is written.
+// manifest, so that "edge/iot.md" in prose is recognized before edge is written.
 func (c *Corpus) nameDomains(paths []string) {
 	collections := source.Filter(source.Map(c.Config.Collections, collectionRoot), func(root string) bool { return root != "." })
 	learn := func(name string) {
@@ -43,7 +43,7 @@ func (c *Corpus) nameDomains(paths []string) {
 	}
 }
 
-// paths returns copies of the paths that a document mentions outside of generated blocks.
+// paths returns copies of the paths that a document mentions outside generated blocks.
 func (d *Document) paths() []string {
 	var out []string
 	for _, m := range d.Mentions {
@@ -54,7 +54,7 @@ func (d *Document) paths() []string {
 	return out
 }
 
-// folder is the folder of a domain's name, existing or only named, or "".
+// folder returns the folder of an existing or merely referenced domain, or "".
 func (c *Corpus) folder(name string) string {
 	if d := c.domainName[name]; d != nil {
 		return d.Path
@@ -65,8 +65,7 @@ func (c *Corpus) folder(name string) string {
 	return c.named[name]
 }
 
-// domainNamed is the domain that a name means in a document: its own where it is
-// one of several of that name.
+// domainNamed returns the domain with a name, preferring the document's own domain.
 func (r *resolver) domainNamed(name string) *Domain {
 	if own := r.d.Domain; own != nil && (own.Name == name || own.Short == name) {
 		return own
@@ -78,11 +77,11 @@ func (r *resolver) domainNamed(name string) *Domain {
 type resolver struct {
 	c       *Corpus
 	d       *Document
-	domains map[*parse.Mention]string // the domain a principle mention speaks of
-	nearest map[string]string         // what an id that is gone was meant to be
-	guesses guesses                   // comparisons left for that
+	domains map[*parse.Mention]string // the domain of each principle mention
+	nearest map[string]string         // cached suggestions for unknown ids
+	guesses guesses                   // remaining budget for suggestions
 
-	lost []*Reference // those to a path that is gone
+	lost []*Reference // references to missing paths
 }
 
 // resolve resolves the references of documents in parallel. Each resolver writes only to its
@@ -161,7 +160,7 @@ func (r *resolver) otherLink(l *parse.Link) {
 	r.d.OtherReferences = append(r.d.OtherReferences, r.link(l))
 }
 
-// boxedLinks resolves the links in boxes of MkDocs, whose text is code for the site.
+// boxedLinks resolves the links in MkDocs admonitions and tabs, which CommonMark treats as code.
 func (r *resolver) boxedLinks() {
 	if !r.c.ByMkDocs {
 		return
@@ -181,8 +180,7 @@ func (r *resolver) boxedLinks() {
 	}
 }
 
-// usedDefinitions are the link definitions that a link uses. No reader can follow
-// the others.
+// usedDefinitions returns the link definitions that at least one link uses.
 func usedDefinitions(d *parse.Document) []*parse.Link {
 	if len(d.LinkDefs) == 0 {
 		return nil
@@ -211,8 +209,8 @@ func (r *resolver) role(b *parse.Block, m *parse.Mention) Role {
 	return InProse
 }
 
-// defines reports whether a heading that has the form of a definition is in the document that
-// defines such things. Anywhere else it is a citation.
+// defines reports whether this document may define the mention. Elsewhere, such a heading is a
+// citation.
 func (r *resolver) defines(m *parse.Mention) bool {
 	if m.Kind == parse.CoreMention {
 		return r.d == r.c.Core
@@ -240,20 +238,17 @@ func (r *resolver) mention(m *parse.Mention) *Reference {
 	return nil
 }
 
-// notCitation reports whether the configuration says that the text at a number
-// is none.
+// notCitation reports whether the configuration lists the text at a mention as an exception.
 func (r *resolver) notCitation(m *parse.Mention) bool {
 	text := m.Block.Prose.Text[m.Start:]
 	return slices.ContainsFunc(r.c.Config.NotCitations, func(exception string) bool { return strings.HasPrefix(text, exception) })
 }
 
-// strict reports whether a number is certainly a citation. It must be followed by a title, or
-// be in a heading, header, trace cell, violation cell, or relationship list. The cells that
-// hold prose, the violation itself and the why of a trace row, may speak of P99, and so may
-// what a list says in parentheses.
+// strict reports whether a number must be a citation, even if it is undefined. That is true if a
+// known title follows, or if the number isn't in free prose, where "P99" may be a percentile.
 func (r *resolver) strict(m *parse.Mention, titles []title) bool {
 	if c := claim(m, titles); c != nil && c.Of != 0 {
-		return true // the title that follows says what it is
+		return true
 	}
 	b := m.Block
 	switch r.role(b, nil) {
@@ -285,8 +280,7 @@ func (r *resolver) isPhase(m *parse.Mention) bool {
 	return (r.d.Kind == KindManifest || r.d.Kind == KindRoadmap) && r.domainOf(m) == ""
 }
 
-// domainOf is the name of the domain that a principle mention names itself, or by the list that
-// it is in.
+// domainOf returns the domain name that qualifies a mention or the list that contains it, or "".
 func (r *resolver) domainOf(m *parse.Mention) string {
 	if m.Domain != "" && r.c.folder(m.Domain) != "" {
 		return m.Domain
@@ -300,7 +294,7 @@ func (r *resolver) domainOf(m *parse.Mention) string {
 	return ""
 }
 
-// pathBefore is the document that the path right before a number names, as in
+// pathBefore returns the document that the path right before a number names, as in
 // "`domains/a/first-principles.md` P5", or nil.
 func (d *Document) pathBefore(m *parse.Mention) *Document {
 	if m == nil || m.Kind != parse.PrincipleMention || m.Index == 0 {

@@ -10,9 +10,8 @@ import (
 	"atelier/internal/source"
 )
 
-// IDs are the ids that a mention of register ids names: all of `ATELIER-97..101`,
-// written like the first; none where the range runs backwards or beyond
-// a bound.
+// IDs expands a mention such as `ATELIER-97..101`. It returns nil for a reversed or oversized
+// range.
 func IDs(m *parse.Mention) []string {
 	if m.RangeEnd == 0 {
 		return []string{m.Text}
@@ -40,7 +39,7 @@ func (r *resolver) id(m *parse.Mention) *Reference {
 	return r.registered(m)
 }
 
-// registered is what a mention of register ids resolves to.
+// registered looks up the ids of a mention in the registers.
 func (r *resolver) registered(m *parse.Mention) *Reference {
 	c := r.c
 	ref := &Reference{Kind: ToID, Status: Unregistered}
@@ -73,8 +72,7 @@ func (r *resolver) registered(m *parse.Mention) *Reference {
 	return ref
 }
 
-// readRequirements reads the register ids that the front matter of a document
-// says it meets.
+// readRequirements resolves the requirements listed in the front matter.
 func (r *resolver) readRequirements() {
 	d := r.d
 	key, ok := d.Front.Keys["requirements"]
@@ -102,9 +100,8 @@ func (r *resolver) readRequirements() {
 	}
 }
 
-// nearestID is the registered id that a mention of an unknown one most likely
-// meant, or "": the same number written with other zeros, else one that is one
-// digit off, of several the nearest in number.
+// nearestID suggests a registered id for an unknown one, or returns "". It prefers the same number
+// with different padding, then the closest number that is one typo away.
 func (c *Corpus) nearestID(m *parse.Mention) string {
 	best, bestEdits, bestNumbers := "", 2, 0
 	for _, e := range c.withPrefix(m.Prefix) {
@@ -126,7 +123,7 @@ func (c *Corpus) nearestID(m *parse.Mention) string {
 	return best
 }
 
-// withPrefix are the entries of the registers whose ids have a prefix.
+// withPrefix returns the register entries with a prefix.
 func (c *Corpus) withPrefix(prefix string) []*Entry {
 	var out []*Entry
 	for _, r := range c.Registers {
@@ -139,8 +136,7 @@ func (c *Corpus) withPrefix(prefix string) []*Entry {
 	return out
 }
 
-// IDExtent are the ids with the lowest and the highest number that have a prefix,
-// "" where no register defines any.
+// IDExtent returns the lowest and highest registered id with a prefix, or empty strings.
 func (c *Corpus) IDExtent(prefix string) (first, last string) {
 	lowest, highest := 0, 0
 	for _, e := range c.withPrefix(prefix) {
@@ -158,8 +154,7 @@ func (c *Corpus) IDExtent(prefix string) (first, last string) {
 	return first, last
 }
 
-// swapped reports whether two ids differ by two neighbouring digits that changed
-// places.
+// swapped reports whether two ids differ only by swapping two adjacent characters.
 func swapped(a, b string) bool {
 	if len(a) != len(b) {
 		return false
@@ -172,8 +167,7 @@ func swapped(a, b string) bool {
 	return false
 }
 
-// JoinIDs writes ids with runs of neighbours as one, "ATELIER-102 to
-// ATELIER-105 and ATELIER-110".
+// JoinIDs lists ids and collapses consecutive ones, as in "D-102 to D-105 and D-110".
 func JoinIDs(ids []string) string {
 	var runs []string
 	for i := 0; i < len(ids); {

@@ -14,8 +14,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// link resolves a Markdown link. A use of a definition resolves like the
-// definition, which alone is reported.
+// link resolves a Markdown link. A reference link resolves like its definition.
 func (r *resolver) link(l *parse.Link) *Reference {
 	ref := r.destination(l)
 	ref.From, ref.Link, ref.Kind = r.d, l, ToLink
@@ -24,7 +23,7 @@ func (r *resolver) link(l *parse.Link) *Reference {
 	return ref
 }
 
-// destination finds what a link leads to.
+// destination finds the target of a link.
 func (r *resolver) destination(l *parse.Link) *Reference {
 	ref := &Reference{Kind: ToLink}
 	destination := l.Destination
@@ -51,7 +50,7 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 	case NoTarget, Outside:
 		r.lostLink(ref, destination, name)
 	case WrongCasePath:
-		ref.Unsure = !r.c.HoldsDomains() && !namesFile(name) // sites write addresses in lower case
+		ref.Unsure = !r.c.HoldsDomains() && !namesFile(name) // site generators often lowercase URLs
 	}
 	if ref.Status == Resolved && fragment != "" && !(name == "" && r.isControl(l)) {
 		r.linkAnchor(ref, name, fragment)
@@ -59,7 +58,7 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 	return ref
 }
 
-// lostLink resolves a link that names no file of the tree.
+// lostLink resolves a link whose target isn't a file in the tree.
 func (r *resolver) lostLink(ref *Reference, destination, name string) {
 	switch {
 	case r.page(ref, name):
@@ -88,8 +87,7 @@ func (r *resolver) linkAnchor(ref *Reference, name, fragment string) {
 	}
 }
 
-// webLink resolves a link that leads out of the corpus. An address of the own
-// repository names a file of the tree, which must be there.
+// webLink resolves an absolute URL. If it points into this repository, the file must exist.
 func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 	ref.Status = External
 	if localScheme(l.Destination) {
@@ -107,13 +105,13 @@ func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 	r.lost = append(r.lost, ref)
 }
 
-// isControl reports whether a link "#…" runs a script or only carries a tooltip, so that it
-// needs no anchor.
+// isControl reports whether a "#…" link needs no anchor, because it is only for a script or
+// tooltip.
 func (r *resolver) isControl(l *parse.Link) bool {
 	return r.d.Contributors.Contains(l.Span.Start) || l.Kind == parse.HTMLLink && strings.Contains(r.d.File.Slice(l.Whole), "onclick=")
 }
 
-// pathOf is the path of a destination, without query and fragment and decoded.
+// pathOf returns the decoded path of a destination, without the query and fragment.
 func pathOf(destination string) string {
 	name, _, _ := strings.Cut(destination, "#")
 	name, _, _ = strings.Cut(name, "?")
@@ -133,8 +131,7 @@ func (r *resolver) fileExists(destination string) bool {
 	return exists
 }
 
-// fullPath is the path in the corpus of one that a link gives, from the root
-// where it starts with a slash and from the document's folder elsewhere.
+// fullPath resolves a path against the document's folder, or the root if it starts with a slash.
 func (r *resolver) fullPath(name string) string {
 	if strings.HasPrefix(name, "/") {
 		return path.Clean("." + path.Clean(name))
@@ -142,8 +139,7 @@ func (r *resolver) fullPath(name string) string {
 	return path.Clean(r.d.Path[:strings.LastIndexByte(r.d.Path, '/')+1] + strings.ReplaceAll(name, "\\", "/"))
 }
 
-// linkTarget finds the file or folder of a Markdown link. Unlike a path in a code span it names
-// a file as it is: the extension is never guessed.
+// linkTarget finds the file or folder of a link. Unlike in a code span, the extension is required.
 func (r *resolver) linkTarget(ref *Reference, full string) {
 	if full == ".." || strings.HasPrefix(full, "../") {
 		ref.Status, ref.Fault, ref.Path = Dangling, Outside, full
@@ -182,8 +178,7 @@ func (r *resolver) linkTarget(ref *Reference, full string) {
 	}
 }
 
-// fragment resolves "#…" in the target: a heading's anchor, an id of raw HTML,
-// the short anchor of a principle or core, a line of a file.
+// fragment resolves "#…" to a heading, an HTML id, a short anchor, or a line number.
 func (r *resolver) fragment(ref *Reference, fragment string) {
 	fragment = decoded(fragment)
 	ref.Anchor = fragment
@@ -224,11 +219,10 @@ func (r *resolver) fragment(ref *Reference, fragment string) {
 	ref.Unsure = plain && ref.Target.marks().mayAdd(fragment, &r.guesses)
 }
 
-// pageAnchors are ids that GitHub and the themes of generators give to the text of a page.
+// pageAnchors are the ids that GitHub and common themes add to every page.
 var pageAnchors = []string{"readme", "content", "main", "main-content"}
 
-// shortAnchor resolves "p4" and "c5", which the site gives every principle and
-// core, and the ids of a register in lower case.
+// shortAnchor reports whether a fragment is an anchor that the site adds, such as "p4" or "d-062".
 func (r *resolver) shortAnchor(ref *Reference, fragment string) bool {
 	number, _ := strconv.Atoi(strings.TrimLeft(fragment, "pc"))
 	if ref.Target.Kind == KindFirstPrinciples {
@@ -257,7 +251,7 @@ func external(destination string) bool {
 	return strings.HasPrefix(destination, "//") || Scheme(destination) != ""
 }
 
-// Scheme is the scheme of an address, in lower case, or "".
+// Scheme returns the scheme of an address, in lowercase, or "".
 func Scheme(address string) string {
 	scheme, _, found := strings.Cut(address, ":")
 	if !found {
@@ -272,8 +266,7 @@ func Scheme(address string) string {
 	return strings.ToLower(scheme)
 }
 
-// Follows reports whether the site keeps a link that leads out of it: other
-// schemes may run code, or open a program.
+// Follows reports whether the site keeps an external link. Other schemes may run code.
 func Follows(address string) bool {
 	switch Scheme(address) {
 	case "http", "https", "mailto", "tel":
@@ -282,7 +275,7 @@ func Follows(address string) bool {
 	return strings.HasPrefix(address, "//")
 }
 
-// files are the endings of files. Some, such as "md", are top-level domains too.
+// files lists common file extensions. Some, such as "md", are also top-level domains.
 var files = []string{"md", "png", "jpg", "jpeg", "gif", "svg", "webp", "pdf", "html", "txt"}
 
 // isHost reports whether a name ends in a public domain, such as "org" or "github.io".
@@ -291,9 +284,8 @@ func isHost(name string) bool {
 	return len(suffix)+1 < len(name) && (managed || strings.Contains(suffix, ".")) && !slices.Contains(files, suffix)
 }
 
-// hostOrMail reports whether a destination without a scheme is an e-mail address or starts with
-// the name of a host, "a@b.c" and "foo.com/x.md". No file of the corpus was meant, unless there
-// is one of that name.
+// hostOrMail reports whether a destination is an email address or starts with a host name, as in
+// "foo.com/x.md". An existing file with that name takes precedence.
 func (r *resolver) hostOrMail(destination string) bool {
 	first, _, below := strings.Cut(destination, "/")
 	ending := first[strings.LastIndexByte(first, '.')+1:]
@@ -313,8 +305,7 @@ func (r *resolver) hostOrMail(destination string) bool {
 	return !exists && fold == ""
 }
 
-// localScheme reports whether a destination leads into the file system of
-// whoever wrote it: a file: address or a drive letter.
+// localScheme reports whether a destination is a file: URL or starts with a drive letter.
 func localScheme(destination string) bool {
 	scheme, _, _ := strings.Cut(destination, ":")
 	return len(scheme) == 1 || strings.EqualFold(scheme, "file")

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// page resolves a link that names no file as the address of a page. The address is relative to
-// the folder of the document, or to the address of its own page: "a/b/" for "a/b.md".
+// page tries to resolve a link as a page URL. The URL may be relative to the document's folder or
+// to its page ("a/b/" for "a/b.md").
 func (r *resolver) page(ref *Reference, name string) bool {
 	if !isDocument(name) && r.toPage(ref, r.fullPath(name)) {
 		return true
@@ -32,37 +32,36 @@ func (r *resolver) toPage(ref *Reference, address string) bool {
 	return d != nil
 }
 
-// isOtherPage reports whether the site of a tree may have another page at an address than
-// that of the folder in the tree: "/guide", "./".
+// isOtherPage reports whether another site generator may serve a different page at "/guide" or
+// "./".
 func isOtherPage(name string) bool {
 	return strings.HasPrefix(name, "/") && !isDocument(name) || name != "" && strings.Trim(name, "./") == ""
 }
 
-// endings are those of file names. In an address from the root any other dot is
-// part of a name, as in "/api/system.decimal".
+// endings lists known file extensions. Other dots can be part of a name: "/api/system.decimal".
 var endings = []string{
 	".md", ".mdx", ".markdown", ".png", ".jpg", ".jpeg", ".gif", ".svg", ".webp", ".ico", ".pdf", ".txt",
 	".json", ".yaml", ".yml", ".csv", ".js", ".css", ".mp4",
 }
 
-// namesFile reports whether a path ends like that of a file.
+// namesFile reports whether a path has a known file extension.
 func namesFile(name string) bool { return slices.Contains(endings, strings.ToLower(path.Ext(name))) }
 
-// unchecked reports whether a link that leads to nothing in the tree is right all the same. It
-// must be listed in the configuration, or an address of the site of a tree without domains.
+// unchecked reports whether a link to a missing file is allowed. The configuration may list it, or
+// it may be a root-relative URL in a tree without domains.
 func (r *resolver) unchecked(destination, name string) bool {
 	return r.c.Config.Unchecked(destination) || !r.c.HoldsDomains() && strings.HasPrefix(name, "/") && !r.fromTop(name)
 }
 
-// fromTop reports whether a path from the root is that of a document in a folder of the tree.
+// fromTop reports whether a root-relative path names a document under an existing top-level folder.
 func (r *resolver) fromTop(name string) bool {
 	first, _, below := strings.Cut(strings.TrimPrefix(name, "/"), "/")
 	_, folder, _ := r.c.tree.find(first)
 	return below && folder && isDocument(name)
 }
 
-// placeholder reports whether a destination holds a part that a program fills in
-// before the page is made: "{{ site.url }}/a", "${base}/a", "%s".
+// placeholder reports whether a destination has a placeholder, such as "{{ site.url }}" or
+// "${base}".
 func placeholder(destination string) bool {
 	for _, mark := range []string{"{{", "{%", "${", "<%", "%s"} {
 		if strings.Contains(destination, mark) {
@@ -73,11 +72,10 @@ func placeholder(destination string) bool {
 		strings.ContainsAny(destination, "NXL") && nameToCome.MatchString(destination)
 }
 
-// nameToCome is what people or programs replace: "NNNN-title.md" and "IMAGE_URL/a.png".
+// nameToCome matches placeholders such as "NNNN-title.md" and "IMAGE_URL/a.png".
 var nameToCome = regexp.MustCompile(`(?:^|[/_-])(?:N{3,}|X{3,})(?:[/_.-]|$)|^(?:[A-Z]+_)+(?:URL|LINK)\b`)
 
-// ownFile is the path of the file of the tree that an address on the web names: one
-// of the default branch below the repository that the configuration gives.
+// ownFile converts a URL on the configured repository's default branch to a path in the tree.
 func (c *Corpus) ownFile(address string) (name string, ok bool) {
 	repository := strings.TrimSuffix(strings.TrimSuffix(c.Config.Site.Repository, "/"), ".git")
 	rest, below := strings.CutPrefix(address, repository+"/")

@@ -9,9 +9,8 @@ import (
 	"atelier/internal/parse"
 )
 
-// path resolves a path in a code span. Only those that start at a folder of the
-// corpus are references; where the folder is none of a corpus for certain, only
-// those that lead somewhere.
+// path resolves a path in a code span. It must start with a folder of the corpus. If that folder
+// could belong to another project, the path only counts if it resolves.
 func (r *resolver) path(m *parse.Mention) *Reference {
 	root, _, _ := strings.Cut(m.Path, "/")
 	certain := slices.Contains(r.c.roots, root)
@@ -95,13 +94,12 @@ func (r *resolver) lookUp(ref *Reference, name string) {
 	ref.Status, ref.Fault = Dangling, NoTarget
 }
 
-// plannedDomain reports whether the manifest plans the first-principles of a
-// folder.
+// plannedDomain reports whether the manifest plans a domain in a folder.
 func (c *Corpus) plannedDomain(dir string) bool {
 	return c.Manifest != nil && c.Manifest.plannedDomains[dir]
 }
 
-// folderTarget resolves a folder that isn't a domain: its README.md where it has one.
+// folderTarget resolves a folder other than a domain to its index document, if it has one.
 func (r *resolver) folderTarget(ref *Reference, dir string) {
 	ref.Kind, ref.Status, ref.Path = ToDomain, Resolved, dir
 	first := r.c.Config.PrinciplesOf(dir)
@@ -118,8 +116,7 @@ func (r *resolver) folderTarget(ref *Reference, dir string) {
 	}
 }
 
-// indexOf is the document that a folder shows, or nil: its README.md, or what
-// generators of sites take for it.
+// indexOf returns the README or index document of a folder, or nil.
 func (c *Corpus) indexOf(dir string) *Document {
 	for _, name := range []string{"README.md", "index.md", "_index.md"} {
 		if d := c.Document(path.Join(dir, name)); d != nil {
@@ -132,8 +129,7 @@ func (c *Corpus) indexOf(dir string) *Document {
 	return c.byPath[dir+".md"]
 }
 
-// fileTarget resolves a file of the tree that is not a document. The site has a copy
-// of it unless something speaks against that.
+// fileTarget resolves a file other than a document, and decides whether the site publishes it.
 func (r *resolver) fileTarget(ref *Reference, name string) {
 	ref.Path, ref.Status = name, Resolved
 	if isDocument(name) {
@@ -147,12 +143,11 @@ func (r *resolver) fileTarget(ref *Reference, name string) {
 	}
 }
 
-// qualify resolves what follows a path: a principle, a pattern, a section, a
-// fragment.
+// qualify resolves the principle, pattern, section, or fragment after a path.
 func (r *resolver) qualify(ref *Reference, m *parse.Mention) {
 	documents := []*Document{ref.Target}
 	if ref.Kind == ToDomain && ref.Domain != nil {
-		documents = ref.Domain.Documents // "Pattern 5" of a domain can be in any of them
+		documents = ref.Domain.Documents // a domain's "Pattern 5" can be in any of them
 	}
 	switch {
 	case m.Principle > 0:
@@ -195,8 +190,7 @@ func (r *resolver) qualify(ref *Reference, m *parse.Mention) {
 	}
 }
 
-// bare resolves a path in running text. It is recognised where its first part
-// is a domain, and never reported.
+// bare resolves a path in running text that starts with a domain. It is never reported.
 func (r *resolver) bare(m *parse.Mention) *Reference {
 	first, rest, _ := strings.Cut(m.Path, "/")
 	name := m.Path

@@ -10,27 +10,27 @@ import (
 	"atelier/internal/source"
 )
 
-// A Schema describes a kind of table. A table has the schema whose first column has the name of
-// the table's first column. To read and check another kind of table, add an entry to [Schemas].
+// A Schema describes a kind of table, which is recognized by the name of its first column. To read
+// and check another kind of table, add an entry to [Schemas].
 type Schema struct {
-	// Name is the group of the checks of the table, as in "trace/order".
+	// Name is the rule group for the table's checks, as in "trace/order".
 	Name string
 	// Title is what messages call the table.
 	Title string
-	// In says which documents may have the table, Required which ones must have it, and
-	// PerPrinciple in which ones each principle needs a row.
+	// In lists the documents that may have the table, and Required lists those that must.
+	// PerPrinciple lists those that need a row for each principle.
 	In, Required, PerPrinciple Places
-	// Sorted says that the rows are in the order of the principles.
+	// Sorted means that the rows are in the order of the principles.
 	Sorted bool
 	// Heading is a word in the heading of the section with the table.
 	Heading string
-	// Content says that the values in the first column show what a table with another header is.
+	// Content means that the first column's values identify the table even if its header is wrong.
 	Content bool
 	Columns []Column
-	// Rules are the rules that report a check, if they aren't called Name/check. One rule can
-	// report several checks. An empty name turns the check off.
+	// Rules overrides the default rule name of a check, Name/check. An empty name disables the
+	// check.
 	Rules map[string]string
-	// Role is the role of references in the table, if they aren't like those in a paragraph.
+	// Role is the role of references in the table. The default is InProse.
 	Role Role
 }
 
@@ -43,7 +43,7 @@ const (
 	RowOrder      = "order"
 )
 
-// Rule is the name of the rule that reports a check.
+// Rule returns the name of the rule that reports a check.
 func (s *Schema) Rule(check string) string {
 	if name, ok := s.Rules[check]; ok {
 		return name
@@ -51,7 +51,7 @@ func (s *Schema) Rule(check string) string {
 	return s.Name + "/" + check
 }
 
-// Header is the header row of the table.
+// Header returns the header row of the table.
 func (s *Schema) Header() string {
 	var b strings.Builder
 	for _, column := range s.Columns {
@@ -60,10 +60,10 @@ func (s *Schema) Header() string {
 	return b.String() + "|"
 }
 
-// Places are kinds of documents in which a table can be.
+// Places is a set of document kinds that can contain a table.
 type Places uint8
 
-// The places of tables. A manifest and a roadmap are also outside of domains.
+// The places of tables. A manifest and a roadmap are also outside domains.
 const (
 	FirstPrinciples Places = 1 << iota
 	Derived
@@ -72,7 +72,7 @@ const (
 	OutsideDomains
 )
 
-// Holds reports whether a document is one of the places.
+// Holds reports whether the set includes a document.
 func (p Places) Holds(d *Document) bool {
 	var at Places
 	switch d.Kind {
@@ -93,25 +93,25 @@ func (p Places) Holds(d *Document) bool {
 
 // A Column is a column of a schema. Tables can have other columns too.
 type Column struct {
-	// Name is the header of the column, and Also are other headers for it, in lower case.
+	// Name is the column's header, and Also lists lowercase alternatives.
 	Name string
 	Also []string
 	Type Type
-	// Required says that the table must have the column, and Filled that its cells can't be
+	// Required means that the table must have the column, and Filled that its cells can't be
 	// empty. No two rows have the same value in a Unique column.
 	Required, Filled, Unique bool
-	// Words are the only ones that a cell of the type Words can have.
+	// Words lists the allowed values for the type Words.
 	Words []string
 	// Rule is the name of the rule that reports wrong cells, or empty. Help says how to write a cell.
 	Rule, Help string
 }
 
-// Named reports whether the column has a header, which is in lower case.
+// Named reports whether a lowercase header names this column.
 func (c *Column) Named(header string) bool {
 	return strings.EqualFold(c.Name, header) || slices.Contains(c.Also, header)
 }
 
-// In is the place of the column in a table, or -1.
+// In returns the index of the column in a table, or -1.
 func (c *Column) In(t *parse.Table) int {
 	for i := range t.Header {
 		if c.Named(t.Name(i)) {
@@ -208,7 +208,7 @@ var Schemas = []*Schema{
 	},
 }
 
-// register is the schema of a table that defines ids. The titles of the ids can have another header.
+// register returns the schema of a table that defines ids. titles are alternative "Title" headers.
 func register(kind RegisterKind, head string, titles ...string) *Schema {
 	return &Schema{
 		Name: string(kind), Title: "register", Role: InRegister, In: OutsideDomains,
@@ -228,11 +228,10 @@ type Table struct {
 	*parse.Table
 	Schema   *Schema
 	Document *Document
-	columns  []int // of the table, for each column of the schema; -1 for a missing one
+	columns  []int // the table's index for each schema column, or -1
 }
 
-// readTables finds the tables of a document that have a schema, and those that were probably meant to
-// have one.
+// readTables finds the tables that match or nearly match a schema.
 func (d *Document) readTables() {
 	for _, t := range d.Document.Tables {
 		if t.Generated {
@@ -257,7 +256,7 @@ func NearName(text, name string) bool {
 	return text != "" && EditDistance(text, name, most) <= most
 }
 
-// Schema is the schema of a table in a document, or nil.
+// Schema returns the schema of a table in a document, or nil.
 func (d *Document) Schema(t *parse.Table) *Schema {
 	name := t.Name(0)
 	for _, s := range Schemas {
@@ -276,12 +275,12 @@ func newTable(d *Document, t *parse.Table, s *Schema) *Table {
 	return out
 }
 
-// TablesOf are the tables of a document that have the schema of that name.
+// TablesOf returns the tables of a document that have the schema with that name.
 func (d *Document) TablesOf(schema string) []*Table {
 	return source.Filter(d.SchemaTables, func(t *Table) bool { return t.Schema.Name == schema })
 }
 
-// Column is the place of a column of the schema in the table, or -1.
+// Column returns the index of a schema column in the table, or -1.
 func (t *Table) Column(name string) int {
 	i := slices.IndexFunc(t.Schema.Columns, func(c Column) bool { return c.Name == name })
 	if i < 0 {
@@ -290,7 +289,7 @@ func (t *Table) Column(name string) int {
 	return t.columns[i]
 }
 
-// Cell is the cell of a row in a column of the schema, nil if the table or the row doesn't have it.
+// Cell returns a row's cell in a schema column, or nil.
 func (t *Table) Cell(row *parse.Row, column string) *parse.Block {
 	if i := t.Column(column); i >= 0 && i < len(row.Cells)-row.Missing {
 		return row.Cells[i]
@@ -298,7 +297,7 @@ func (t *Table) Cell(row *parse.Row, column string) *parse.Block {
 	return nil
 }
 
-// Text is the text of that cell without spaces around it.
+// Text returns the trimmed text of a cell, or "".
 func (t *Table) Text(row *parse.Row, column string) string {
 	if cell := t.Cell(row, column); cell != nil {
 		return strings.TrimSpace(cell.Prose.Text)

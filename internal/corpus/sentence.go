@@ -6,13 +6,10 @@ import (
 	"atelier/internal/parse"
 )
 
-// longestSentence is how far, in bytes, a sentence is followed on either side of
-// a mention: a block of a hundred thousand mentions without a full stop must not
-// be quoted a hundred thousand times.
+// longestSentence limits the bytes quoted on each side of a mention, to avoid quadratic output.
 const longestSentence = 2000
 
-// wordStart is the first start of a word at or after an offset, which may lie
-// outside of the text.
+// wordStart returns the start of the next word after an offset, clamped to the text.
 func wordStart(text string, at int) int {
 	if at <= 0 {
 		return 0
@@ -21,7 +18,7 @@ func wordStart(text string, at int) int {
 	return len(text) - len(rest)
 }
 
-// Sentence is the sentence that a mention is in, for backlinks and the phase index.
+// Sentence returns the sentence around a mention, shortened if it is very long.
 func (c *Corpus) Sentence(m *parse.Mention) string {
 	text, s := m.Block.Prose.Text, m.Block.Prose.Sentence(m.Start)
 	start := max(s.Start, wordStart(text, m.Start-longestSentence))

@@ -12,13 +12,10 @@ import (
 	"atelier/internal/parse"
 )
 
-// Only its site generator knows how a tree without domains is published. Pages can have
-// other addresses than their files, and headings other anchors. But generators keep the
-// letters of a name. So a link is certainly wrong only if nothing in the tree has the
-// letters of the name that it asks for.
+// Another site generator may change the URLs and anchors of a tree without domains, but it keeps
+// the letters of each name. So a link is only certain to be broken if nothing has those letters.
 
-// withoutEnding is a name without the ending of a file, and without its language: "setup"
-// for "setup.pt-BR.md".
+// withoutEnding removes the extension and language code: "setup.pt-BR.md" becomes "setup".
 func withoutEnding(name string) string {
 	if ending := path.Ext(name); namesFile(name) || ending == ".html" {
 		name = strings.TrimSuffix(name, ending)
@@ -26,11 +23,9 @@ func withoutEnding(name string) string {
 	return language.ReplaceAllString(name, "")
 }
 
-// language is a language at the end of a name.
 var language = regexp.MustCompile(`\.[a-z]{2}(?:[-_][A-Za-z]{2,4})?$`)
 
-// nameOf is the name that a path asks for: its last part without the ending, or the folder
-// of an index.
+// nameOf returns the base name of a path without its extension, or the folder name for an index.
 func nameOf(name string) string {
 	name = strings.TrimRight(name, "/")
 	base := withoutEnding(path.Base(name))
@@ -43,8 +38,7 @@ func nameOf(name string) string {
 	return base
 }
 
-// namesInTree are those of all files and folders, and what the front matter of documents
-// says, since it can name a page.
+// namesInTree collects file names, folder names, and front matter values, which can all name pages.
 func (c *Corpus) namesInTree() letterSet {
 	names := newLetterSet()
 	add := func(name string) { names.add(name, "") }
@@ -67,7 +61,7 @@ func (c *Corpus) namesInTree() letterSet {
 	return names
 }
 
-// frontValues are the texts in the front matter of a document.
+// frontValues returns the strings in a document's front matter.
 func frontValues(d *Document) []string {
 	var out []string
 	for _, value := range d.Front.Values {
@@ -77,10 +71,9 @@ func frontValues(d *Document) []string {
 	return out
 }
 
-// mayPublish reports whether the site of a tree without domains may have what a link
-// asks for, though the tree has no such file. A document can be in any other folder, and
-// images move with their folder. A site can also have pages of which the tree shows
-// nothing, so there only a typo is certain.
+// mayPublish reports whether another site generator might publish the missing target of a link.
+// Documents can move anywhere, and images move with their folder. Pages may also be generated, so
+// for a page URL, only a typo is certain.
 func (r *resolver) mayPublish(destination string) bool {
 	name := pathOf(destination)
 	if r.c.HoldsDomains() || strings.Contains(destination, "://") {
@@ -93,7 +86,7 @@ func (r *resolver) mayPublish(destination string) bool {
 	return names.has(name) || !isDocument(pathOf(destination)) && !names.misspelled(name, &r.guesses)
 }
 
-// withFolder is a file with the folder that it is in, or "".
+// withFolder returns the last folder and the base name of a path, or "".
 func withFolder(name string) string {
 	folder := path.Base(path.Dir(name))
 	if strings.Trim(folder, "./") == "" {
@@ -102,20 +95,19 @@ func withFolder(name string) string {
 	return folder + "/" + path.Base(name)
 }
 
-// elementID is the id of an element in HTML, or in a list of attributes: "{ .wide #limits }".
+// elementID matches an id in HTML or in an attribute list, such as "{ .wide #limits }".
 var elementID = regexp.MustCompile(`\b(?:id|name)=["'{]*([^"'\s{}>]+)|\{[^{}\n]*#([^\s{}]+)[^{}\n]*\}`)
 
-// including is a line that puts other text into the page.
+// including matches an include directive.
 var including = regexp.MustCompile(`(?m)^\s*(?:import\s.*['"][^'"]+\.mdx?['"]|;?-+8<-+|\{%|\{\{[<%]?\s*#?(?:include|readfile|import)|<!--\s*@include|::: +\w|#.*\{\{)`)
 
-// attributes are those at the end of a heading, "{ #limits .wide }".
+// attributes matches an attribute list at the end of a heading, such as "{ #limits .wide }".
 var attributes = regexp.MustCompile(`\{[^{}]*\}\s*$`)
 
-// marks are what a site may make anchors of in the page of a document: its headings, lines,
-// titles, and ids.
+// marks contains the headings, lines, titles, and ids that a generator might turn into anchors.
 type marks struct {
 	letterSet
-	// open says that the page also has text from elsewhere.
+	// open is set if the page includes text from other files.
 	open bool
 }
 
@@ -137,17 +129,16 @@ func marksOf(d *Document) marks {
 	return m
 }
 
-// isPart reports whether a document is a part of other pages, as the underscore in
-// "_includes/options.md" and "_options.md" says.
+// isPart reports whether a document is a partial, such as "_includes/options.md" or "_options.md".
 func isPart(name string) bool {
 	folder, file := path.Split(name)
 	return strings.HasPrefix(path.Base(folder), "_") || strings.HasPrefix(file, "_") && file != "_index.md"
 }
 
-// numberOfEqual is what generators add to the anchor of a heading that exists twice.
+// numberOfEqual matches the suffix that generators add to the anchor of a duplicate heading.
 var numberOfEqual = regexp.MustCompile(`[-_]\d+$`)
 
-// anchor is the anchor here of what a fragment means on the site of the document.
+// anchor translates another generator's fragment into atelier's anchor.
 func (m marks) anchor(fragment string) (anchor string, found bool) {
 	if anchor, found = m.known[lettersOf(fragment)]; !found {
 		anchor, found = m.known[lettersOf(numberOfEqual.ReplaceAllString(fragment, ""))]
@@ -155,14 +146,14 @@ func (m marks) anchor(fragment string) (anchor string, found bool) {
 	return anchor, found
 }
 
-// mayAdd reports whether the site may give the page an anchor of which the document shows
-// nothing. No heading makes an anchor with a dot.
+// mayAdd reports whether a generator might add this anchor. Anchors with a dot can't come from
+// headings.
 func (m marks) mayAdd(fragment string, left *guesses) bool {
 	return (m.open || strings.ContainsAny(fragment, ".:+/=")) && !m.misspelled(fragment, left)
 }
 
-// pageAt is the document whose page has an address, given as a path in the tree:
-// "a/b", "a/b/", "a/b.html" and "a/b/index.html" are pages of "a/b.md".
+// pageAt returns the document for a page URL: "a/b", "a/b.html", and "a/b/index.html" mean
+// "a/b.md".
 func (c *Corpus) pageAt(address string) *Document {
 	name := strings.TrimSuffix(address, ".html")
 	if path.Base(name) == "index" {
@@ -171,14 +162,13 @@ func (c *Corpus) pageAt(address string) *Document {
 	return cmp.Or(c.byPath[name+".md"], c.indexOf(name))
 }
 
-// unreadSources are the sources of pages that are no documents here, each parsed once.
+// unreadSources caches parsed MDX files.
 type unreadSources struct {
 	sync.Mutex
 	documents map[string]*Document
 }
 
-// sourceOf is the source of a page that isn't a document here, such as "guide.mdx", parsed for
-// its anchors, or nil.
+// sourceOf parses an MDX file for its anchors. It returns nil for other files.
 func (c *Corpus) sourceOf(name string) *Document {
 	if path.Ext(name) != ".mdx" || c.HoldsDomains() {
 		return nil

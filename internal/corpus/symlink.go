@@ -11,16 +11,14 @@ import (
 	"atelier/internal/parse"
 )
 
-// Nothing is read through a symbolic link: a committed link could lead to a file
-// that only this machine has, such as .git/config. The file that a link leads to is
-// read and published under its own path, or not at all.
+// atelier never reads through a symbolic link, because a committed link could expose a local file
+// such as .git/config. A target is only read and published under its own path.
 
-// mostLinks bounds a chain of symbolic links, which may go in circles.
+// mostLinks limits a chain of symbolic links, which may be circular.
 const mostLinks = 40
 
-// real is the path that a path leads to through symbolic links. The file need not
-// exist. The fault is Outside if a link leaves the tree, and NoTarget if links go in
-// a circle.
+// real resolves the symbolic links in a path, which doesn't have to exist. The fault is Outside if
+// a link leaves the tree, and NoTarget for a cycle.
 func (t *tree) real(name string) (string, Fault) {
 	real, rest, followed := ".", strings.Split(name, "/"), 0
 	for len(rest) > 0 {
@@ -68,8 +66,7 @@ func (t *tree) entry(dir, name string) (exists, link bool) {
 	return exists, t.links[path.Join(dir, name)]
 }
 
-// judgeLinks reports the symbolic links with which a document or a domain is missing
-// from the corpus. A link to one that is read under its own path is fine.
+// judgeLinks reports symbolic links to documents or domains that aren't read under their own path.
 func (t *tree) judgeLinks(cfg *config.Config) {
 	globs := cfg.Documents()
 	var missing []string
@@ -108,8 +105,7 @@ func (t *tree) judgeLinks(cfg *config.Config) {
 	slices.Sort(t.documents)
 }
 
-// reads reports whether a document is read from a folder, whose place among the
-// documents is at.
+// reads reports whether a folder contains any document.
 func (t *tree) reads(folder string) bool {
 	at, _ := slices.BinarySearch(t.documents, folder+"/")
 	return at < len(t.documents) && inFolder(t.documents[at], folder)

@@ -9,9 +9,8 @@ import (
 	"atelier/internal/source"
 )
 
-// TextIn is what a reader sees in a part of a document: prose, cells, and code on one line.
-// It is the same however the text is wrapped. Generated blocks don't count, and neither do tables
-// with one of the given roles.
+// TextIn returns the prose, cells, and code within a span as one line. It leaves out generated
+// blocks and tables with the given roles.
 func (d *Document) TextIn(within source.Span, without ...Role) string {
 	text := d.Text()
 	type part struct {
@@ -34,8 +33,8 @@ func (d *Document) TextIn(within source.Span, without ...Role) string {
 	return source.OneLine(strings.Join(texts, " "))
 }
 
-// StatementText is the statement of a principle or core. The tables of traces and
-// violations, which can follow the last principle without a heading, don't belong to it.
+// StatementText returns the text of a principle, without any trace or violation table that follows
+// it.
 func (d *Document) StatementText(def *parse.Definition) string {
 	return d.TextIn(def.Statement, InTrace, InViolation)
 }

@@ -9,19 +9,16 @@ import (
 	"atelier/internal/source"
 )
 
-// A Claim is what a citation says the title of its principle or core is.
+// A Claim is the title that a citation states for its principle.
 type Claim struct {
 	Text string
-	// Start is the offset of Text in the prose of the citation's block, Span
-	// its place in the file.
+	// Start is the offset of Text in the block's prose, and Span is its location in the file.
 	Start int
 	Span  source.Span
-	// Of is the number whose title it equals, or 0 where it only comes near
-	// the cited one.
+	// Of is the number of the principle with exactly this title, or 0 for a near match.
 	Of int
 }
 
-// A title is one that a claim is compared with.
 type title struct {
 	number int
 	text   string
@@ -48,8 +45,8 @@ func (r *Reference) Claim() *Claim {
 	return nil
 }
 
-// claim tells a title from a gloss. The text after a number is a title if it equals one,
-// ignoring case. It may also differ from the cited title by up to a fifth of its length.
+// claim distinguishes a title from a remark. The text after a number is a title if it equals any of
+// the titles, ignoring case, or nearly matches the cited one.
 func claim(m *parse.Mention, titles []title) *Claim {
 	text, start, whole := following(m)
 	if text == "" {
@@ -75,7 +72,7 @@ func claim(m *parse.Mention, titles []title) *Claim {
 		}
 	}
 	if own != "" && best != m.Number {
-		// Text that begins with the title of another may come near the cited one.
+		// Text that starts with another title may still be a typo of the cited one.
 		if n := nearPrefix(text, own, whole); n > bestLength {
 			return newClaim(m, start, text[:n], 0)
 		}
@@ -95,9 +92,7 @@ func endsTitle(rest string) bool {
 	return strings.TrimRight(rest, " .,;:") == "" || strings.HasPrefix(rest, " —") || strings.HasPrefix(rest, ";") || strings.HasPrefix(rest, ",")
 }
 
-// spanTitle is the title that a citation in a code span gives there, as in `C5 Reversibility`
-// and `domains/a/P9 Bounded Queues`, nil where it gives none. Text that shares a code span with
-// a number is always meant as a title.
+// spanTitle returns the title in a code span such as `C5 Reversibility`, or nil.
 func spanTitle(m *parse.Mention) *Claim {
 	if m.Kind == parse.PathMention {
 		if m.Title == "" {
@@ -111,7 +106,7 @@ func spanTitle(m *parse.Mention) *Claim {
 	}
 	text := m.Block.Prose.Text[m.End:in.End]
 	if text == "" || !strings.ContainsRune(" .:", rune(text[0])) {
-		return nil // the next of a list or range
+		return nil // the next number in a list or range
 	}
 	title := strings.TrimLeft(text, " .:—–-(")
 	start := m.End + len(text) - len(title)
@@ -126,8 +121,8 @@ func startsUpper(s string) bool {
 	return unicode.IsUpper(r)
 }
 
-// following is the text after a number that may be a title, where it starts,
-// and whether a parenthesis bounds it.
+// following returns the possible title after a number, its offset, and whether it is in
+// parentheses.
 func following(m *parse.Mention) (text string, start int, whole bool) {
 	after := m.After()
 	at := m.End
@@ -148,9 +143,8 @@ func following(m *parse.Mention) (text string, start int, whole bool) {
 	return "", 0, false
 }
 
-// prefixFold is the length of the part of text that equals title without regard to case and to
-// the kind and number of spaces. It is 0 if text does not start with it or goes on within a
-// word.
+// prefixFold returns the length of the prefix of text that equals title, ignoring case and spacing.
+// It returns 0 if there is no match, or if the match ends inside a word.
 func prefixFold(text, title string) int {
 	if text == "" || title == "" || text[0]|title[0] < utf8.RuneSelf && text[0]|0x20 != title[0]|0x20 {
 		return 0 // most titles differ in their first letter
@@ -178,9 +172,8 @@ func prefixFold(text, title string) int {
 	return i
 }
 
-// nearPrefix is the length of the start of text that comes near title: as many
-// words, or one more or fewer, within a fifth of its length. A parenthesis is
-// compared whole.
+// nearPrefix returns the length of the prefix of text that nearly matches title, give or take one
+// word. If whole is set, all of text must match.
 func nearPrefix(text, title string, whole bool) int {
 	bound := utf8.RuneCountInString(title) / 5
 	if bound == 0 {
@@ -209,8 +202,7 @@ func nearPrefix(text, title string, whole bool) int {
 	return bestLength
 }
 
-// NearTitle reports whether a text is so near to a title, within a fifth of its
-// length in edits, that it must mean it.
+// NearTitle reports whether text differs from title by at most a fifth of the title's length.
 func NearTitle(text, title string) bool {
 	bound := utf8.RuneCountInString(title) / 5
 	return EditDistance(text, title, bound) <= bound

@@ -10,9 +10,9 @@ import (
 	"atelier/internal/parse"
 )
 
-// GivenTitles returns the titles of the citations in places that require a title. These are
-// code spans, the first cells of trace rows, breach cells, heading annotations, and the primary
-// principles of a derivation header.
+// GivenTitles returns the titles in places where the words after a number must be a title. These
+// are code spans, trace rows, breach cells, heading annotations, and the primary principles of a
+// header.
 func (d *Document) GivenTitles() map[*parse.Mention]*Claim {
 	g := givenTitles{}
 	for _, m := range d.Mentions {
@@ -48,7 +48,6 @@ func (d *Document) GivenTitles() map[*parse.Mention]*Claim {
 	return g
 }
 
-// givenTitles are titles by their citations.
 type givenTitles map[*parse.Mention]*Claim
 
 func (g givenTitles) add(m *parse.Mention, claim *Claim) {
@@ -57,8 +56,7 @@ func (g givenTitles) add(m *parse.Mention, claim *Claim) {
 	}
 }
 
-// read adds the titles in a part of a block. Text in further parentheses is a remark, as in "P2
-// Title (P3 compounding)".
+// read adds the titles in part of a block. It skips remarks, as in "P2 Title (P3 compounding)".
 func (g givenTitles) read(b *parse.Block, start, end int) {
 	depth, at := 0, start
 	for _, m := range b.Mentions {
@@ -73,15 +71,13 @@ func (g givenTitles) read(b *parse.Block, start, end int) {
 	}
 }
 
-// startsTitle reports whether words can be a title. In lower case they are a remark, as
-// in "(P3 breach)".
+// startsTitle reports whether text can be a title. Lowercase text is a remark, as in "(P3 breach)".
 func startsTitle(text string) bool {
 	r, _ := utf8.DecodeRuneInString(text)
 	return unicode.IsLetter(r) && !unicode.IsLower(r) || unicode.IsDigit(r)
 }
 
-// wordsAfter is the title that follows a number directly, nil if there is none: a
-// remark follows in parentheses or after a dash.
+// wordsAfter returns the title directly after a number, or nil.
 func wordsAfter(m *parse.Mention, end int) *Claim {
 	text := m.Block.Prose.Text[m.End:end]
 	for _, lead := range []string{". ", ": ", " "} {
@@ -92,11 +88,11 @@ func wordsAfter(m *parse.Mention, end int) *Claim {
 	return nil
 }
 
-// longestTitle is the length, in bytes, up to which words are read as a title.
+// longestTitle limits the length of a title, in bytes.
 const longestTitle = 300
 
-// titleBetween is the title that starts at an offset. It ends at a remark, or at the
-// next citation of a list: a comma may be part of the title.
+// titleBetween returns the title from start up to a remark or the next citation. It may contain
+// commas.
 func titleBetween(m *parse.Mention, start, end int) *Claim {
 	text := m.Block.Prose.Text[start:end]
 	if len(text) > longestTitle {
@@ -108,7 +104,7 @@ func titleBetween(m *parse.Mention, start, end int) *Claim {
 	mentions := m.Block.Mentions
 	i, _ := slices.BinarySearchFunc(mentions, start, func(other *parse.Mention, at int) int { return other.Start - at })
 	for ; i < len(mentions) && mentions[i].Start <= start+len(text); i++ {
-		// The space before the title may be that of "P3 and P4".
+		// Include the preceding space, to match "P3 and P4".
 		before := m.Block.Prose.Text[start-1 : mentions[i].Start]
 		if joint := listJoint.FindStringIndex(before); joint != nil {
 			text = text[:max(0, joint[0]-1)]
@@ -121,13 +117,11 @@ func titleBetween(m *parse.Mention, start, end int) *Claim {
 	return newClaim(m, start, text, 0)
 }
 
-// listJoint matches what joins a citation to a list, with the domain or the word that
-// may come before its number.
+// listJoint matches the separator before the next citation in a list, with an optional domain.
 var listJoint = regexp.MustCompile(`(, | and | or | to | with | plus | & | \+ | ?/ ?)([a-z0-9-]+ )?$`)
 
-// IsTitle reports whether a title that a citation gives is this one, which has single
-// spaces. It may contain marks that end others, such as a dash. After a comma, words in
-// lower case are a remark.
+// IsTitle reports whether the claim matches a single-spaced title, even one that contains a dash. A
+// comma and a lowercase remark may follow.
 func (c *Claim) IsTitle(m *parse.Mention, title string) bool {
 	n := prefixFold(m.Block.Prose.Text[c.Start:], title)
 	if n == 0 || n >= len(c.Text) {
@@ -137,8 +131,7 @@ func (c *Claim) IsTitle(m *parse.Mention, title string) bool {
 	return ok && !startsTitle(remark)
 }
 
-// TitleAfter is the longest text after a number that is a known title, nil if there is
-// none.
+// TitleAfter returns the longest known title that follows a number, or nil.
 func TitleAfter(m *parse.Mention, known func(text string) bool) *Claim {
 	text, start, whole := following(m)
 	const words = 16
@@ -157,7 +150,7 @@ func TitleAfter(m *parse.Mention, known func(text string) bool) *Claim {
 	return newClaim(m, start, best, 0)
 }
 
-// WordAfter returns the word with which a title after a number would start.
+// WordAfter returns the first word of a possible title after a number.
 func WordAfter(m *parse.Mention) string {
 	text, _, _ := following(m)
 	word, _, _ := strings.Cut(text, " ")

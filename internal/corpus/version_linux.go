@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// versionOf is the version of a file of the system, not of a symbolic link,
-// whose target it does not tell of; ok is false where there is none.
+// versionOf returns the version of a regular file on disk.
 func versionOf(info fs.FileInfo) (v version, ok bool) {
 	s, ok := info.Sys().(*syscall.Stat_t)
 	if !ok || !info.Mode().IsRegular() {

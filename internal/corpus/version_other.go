@@ -4,6 +4,5 @@ package corpus
 
 import "io/fs"
 
-// versionOf knows no version, so that every file is read: elsewhere a tool that
-// sets file times can change a file unnoticed.
+// versionOf always fails, so every file is read. On other systems, timestamps can hide a change.
 func versionOf(fs.FileInfo) (version, bool) { return version{}, false }

@@ -11,10 +11,9 @@ import (
 	"atelier/internal/source"
 )
 
-// An AccidentalList is a wrapped line of prose that starts with the mark of a list or a
-// heading, and so became one.
+// An AccidentalList is a wrapped line of prose that happens to start with a list or heading marker.
 type AccidentalList struct {
-	// Marker is the mark, such as "1)" or "#", and Span its place.
+	// Marker is the text at Span, such as "1)" or "#".
 	Marker string
 	Span   source.Span
 	// Before is the line above.
@@ -48,14 +47,14 @@ func (d *Document) interrupts(n ast.Node) (AccidentalList, bool) {
 		}
 		return a, !leftOpen(text + rest)
 	}
-	const enoughWords = 4 // fewer are a label
+	const enoughWords = 4 // shorter text is a label
 	alone := n.Parent().Kind() != ast.KindListItem && (n.Kind() == ast.KindHeading || n.ChildCount() == 1)
 	return a, alone && len(strings.Fields(text)) >= enoughWords && !endsSentence(text) && goesOn(d.File.Text[at:], marker)
 }
 
 var blankLine = regexp.MustCompile(`\n[ \t>]*\n`)
 
-// marker is the mark of a list's first item or of a heading of level 1, and "" for other nodes.
+// marker returns the marker of a list's first item or of a level-1 heading, or "".
 func (d *Document) marker(n ast.Node) string {
 	src, at := d.File.Text, max(n.Pos(), 0)
 	switch n := n.(type) {

@@ -11,9 +11,8 @@ import (
 	"atelier/internal/source"
 )
 
-// Slug is GitHub's anchor for a heading text: lower case, letters, marks,
-// numbers, hyphens and connector punctuation (such as "_") kept, each space a
-// hyphen, everything else gone.
+// Slug returns GitHub's anchor for a heading. It lowercases the text, turns spaces into hyphens,
+// and removes punctuation other than hyphens and connectors such as "_".
 func Slug(text string) string {
 	var b strings.Builder
 	b.Grow(len(text))
@@ -33,7 +32,7 @@ func Slug(text string) string {
 // Anchors are the ids of one page. The checker and the site share them, so a fragment that
 // passes the check works on the page.
 type Anchors struct {
-	// Repeats says that a heading wanted an id that was taken.
+	// Repeats is set if a heading's id was already taken.
 	Repeats bool
 
 	ids    []string
@@ -94,7 +93,7 @@ func (a *Anchors) compareFold(i int32, id string) int {
 	return -len(id)
 }
 
-// Lookup returns the place of an id.
+// Lookup returns the location of an id.
 func (a *Anchors) Lookup(id string) (source.Span, bool) {
 	if i, found := slices.BinarySearchFunc(a.sorted, id, a.compare); found {
 		return a.places[a.sorted[i]], true

@@ -7,9 +7,8 @@ import (
 	"atelier/internal/source"
 )
 
-// The bounds that a file must keep before goldmark sees it. goldmark is
-// quadratic in container depth and in open brackets: 50,000 of either take
-// tens of seconds.
+// Limits that are checked before parsing. goldmark takes quadratic time for nested containers and
+// open brackets: 50,000 of either take tens of seconds.
 const (
 	// MaxFileSize is the largest file that is read, in bytes.
 	MaxFileSize = 4 << 20
@@ -17,11 +16,10 @@ const (
 	maxDepth    = 100
 	maxBrackets = 1000
 	maxIndent   = 1000
-	maxHeadings = 20_000 // each has an anchor, a unit of the search, and more
+	maxHeadings = 20_000 // each needs an anchor and a search entry
 )
 
-// tooDeep finds the first place where text breaks a bound. It over-counts on
-// purpose (a marker in a code block counts too): prose never comes near.
+// tooDeep finds the first line that exceeds a limit. It overcounts, for example in code blocks.
 func tooDeep(text string) (at source.Span, rule, message string) {
 	open := 0     // brackets opened in this paragraph and not closed
 	unclosed := 0 // destinations opened in this paragraph and not closed
@@ -77,14 +75,13 @@ func mayBeHeading(line string) bool {
 	return strings.HasPrefix(line, "#") || line != "" && (line[0] == '-' || line[0] == '=') && strings.Trim(strings.TrimRight(line, " \t\r"), line[:1]) == ""
 }
 
-// nesting follows how deep lists nest over lines, by the columns of the marks that
-// are open. It never counts too few: what may still be open is.
+// nesting tracks list depth by the columns of the open markers. It may overestimate the depth.
 type nesting struct {
 	columns []int
-	blank   bool // the line before is
+	blank   bool // the previous line was blank
 }
 
-// add takes in the next line and gives the depth at it.
+// add reads the next line and returns its depth.
 func (n *nesting) add(line string) int {
 	at := len(line) - len(unindented(line))
 	if at == len(line) {
@@ -93,7 +90,7 @@ func (n *nesting) add(line string) int {
 	}
 	marks := listMarks(line, at)
 	if marks == 0 && !n.blank {
-		return len(n.columns) // may go on with the text of the innermost item
+		return len(n.columns) // possibly a continuation line
 	}
 	for len(n.columns) > 0 && n.columns[len(n.columns)-1] >= at {
 		n.columns = n.columns[:len(n.columns)-1]
@@ -105,7 +102,7 @@ func (n *nesting) add(line string) int {
 	return len(n.columns)
 }
 
-// listMarks is the number of list marks in a row from an offset of a line.
+// listMarks counts the consecutive list markers at an offset.
 func listMarks(line string, at int) int {
 	n := 0
 	for at < len(line) {

@@ -7,20 +7,18 @@ import (
 	"atelier/internal/source"
 )
 
-// boxStart is a line that starts a box or tab of MkDocs, whose text is indented by
-// four spaces: `!!! note`, `??? tip "Title"`, `=== "Tab"`.
+// boxStart matches the start of an MkDocs admonition or tab: `!!! note`, `??? tip`, or `=== "Tab"`.
 var boxStart = regexp.MustCompile(`^ *(?:!!!|\?\?\?\+?|===) +\S`)
 
-// Boxed parses the document with the text in boxes of MkDocs as text, where it is
-// code for everyone else. Offsets are those of the document. It is nil if there is no
-// box.
+// Boxed parses the document again, treating MkDocs admonitions and tabs as prose instead of code.
+// Offsets stay the same. It returns nil if the document has neither.
 func (d *Document) Boxed() *Document {
 	if !strings.Contains(d.File.Text, "\n    ") {
 		return nil
 	}
 	lines := strings.SplitAfter(d.File.Text, "\n")
 	boxes := 0  // how many boxes the line is in
-	fence := "" // the marks of the code block that the line is in
+	fence := "" // the opening fence of the current code block
 	found := false
 	for i, line := range lines {
 		text := strings.TrimLeft(line, " ")
@@ -59,7 +57,7 @@ func (d *Document) Boxed() *Document {
 	return File(source.NewFile(d.File.Path, []byte(strings.Join(lines, ""))))
 }
 
-// blank is a line with spaces in place of its text.
+// blank returns a line with spaces in place of its text.
 func blank(line string) string {
 	text := strings.TrimSuffix(line, "\n")
 	return strings.Repeat(" ", len(text)) + line[len(text):]

@@ -55,8 +55,8 @@ func (d *Document) coverageClaims(b *Block) {
 	}
 }
 
-// readList reads the cores between two offsets. A parenthesis that speaks of exceptions ("all
-// but C3") isn't a list of what is touched.
+// readList reads the core principles between two offsets, unless they are exceptions ("all but
+// C3").
 func (c *CoverageClaim) readList(b *Block, start, stop int) {
 	for word := range strings.FieldsSeq(b.Prose.Text[start:stop]) {
 		if slices.Contains(exceptionWords, strings.Trim(strings.ToLower(word), ",;:")) {
@@ -69,14 +69,14 @@ func (c *CoverageClaim) readList(b *Block, start, stop int) {
 	}
 }
 
-// negations turn a count of cores into its opposite, exceptionWords a list.
+// negations invert a count, and exceptionWords invert a list.
 var (
 	negations      = []string{"not", "no", "without", "lacks", "misses", "omits", "leaves", "leaving", "skips"}
 	exceptionWords = append([]string{"but", "except", "untouched"}, negations...)
 )
 
-// countsUntouched reports whether the words around a count say that those are
-// the cores which are not touched: "leaves 1 of 8 core principles untouched".
+// countsUntouched reports whether a count is negated, as in "leaves 1 of 8 core principles
+// untouched".
 func countsUntouched(text string, start, end int) bool {
 	before := text[:start]
 	for range 3 {
@@ -89,7 +89,7 @@ func countsUntouched(text string, start, end int) bool {
 		}
 		before = before[:at]
 	}
-	const near = 60 // bytes; what is further away speaks of something else
+	const near = 60 // in bytes
 	after := text[end:min(len(text), end+near)]
 	if i := strings.IndexAny(after, ".;,:"); i >= 0 {
 		after = after[:i]
@@ -97,21 +97,21 @@ func countsUntouched(text string, start, end int) bool {
 	return strings.Contains(after, "untouched") || strings.Contains(after, " not ")
 }
 
-// lastWord is the last word of text, between spaces, and where it starts.
+// lastWord returns the last word of text, between spaces, and where it starts.
 func lastWord(text string) (string, int) {
 	text = strings.TrimRight(text, " ")
 	start := strings.LastIndexByte(text, ' ') + 1
 	return text[start:], start
 }
 
-// wordSpan is the source of a word of prose without the marks around it.
+// wordSpan returns the source span of a word without the surrounding punctuation.
 func wordSpan(p *Prose, word string, start int) source.Span {
 	bare := strings.Trim(word, wordMarks)
 	start += strings.Index(word, bare)
 	return p.Span(start, start+len(bare))
 }
 
-// wordMarks may stand around a number in prose.
+// wordMarks can surround a number in prose.
 const wordMarks = "*(,"
 
 func number(word string) (int, bool) {

@@ -32,8 +32,7 @@ func (s *scanner) codeSpan(in Range) {
 	s.citationSpan(start, end)
 }
 
-// citationSpan reads a code span that is a citation as a whole: `C1
-// Correctness`, `P5/P10`, `messaging P3`, `D-062`, `v0.4`.
+// citationSpan reads a span that contains only citations: `C1 Correctness`, `P5/P10`, or `D-062`.
 func (s *scanner) citationSpan(start, end int) {
 	was := len(s.found)
 	s.at = start
@@ -55,7 +54,7 @@ func (s *scanner) citationSpan(start, end int) {
 		}
 		s.at += len(joints[joint])
 	}
-	// The rest may only be a title, which starts with a letter.
+	// Only a title may follow.
 	if rest := s.text[min(s.at, end):end]; s.at == first || rest != "" && !titleFollows(rest) {
 		s.found = s.found[:was]
 	}
@@ -77,8 +76,7 @@ func startsNumbered(text, letters string) bool {
 	return len(text) > 1 && isDigit(text[1]) && strings.IndexByte(letters, text[0]) >= 0
 }
 
-// codePath reports whether a code span holds a path, and the path without the
-// title of `domains/a/P9 Bounded Queues`.
+// codePath returns the path in a code span, without a title as in `domains/a/P9 Bounded Queues`.
 func codePath(content string) (string, bool) {
 	path, _, spaced := strings.Cut(content, " ")
 	if !strings.Contains(path, "/") || strings.Contains(path, "//") || path == "/" {
@@ -156,8 +154,8 @@ func patternAt(text string, at int) *Qualifier {
 	return q
 }
 
-// ClosingParen is the offset of the parenthesis that closes the one at open, or 0
-// where there is none within reach.
+// ClosingParen returns the offset of the parenthesis that matches the one at open, or 0 if it isn't
+// nearby.
 func ClosingParen(text string, open int) int {
 	depth := 0
 	for i := open; i < min(len(text), open+farthest); i++ {
@@ -174,8 +172,7 @@ func ClosingParen(text string, open int) int {
 	return 0
 }
 
-// IsSlug reports whether a text has the form of an anti-pattern id: words in lower case
-// with hyphens between them.
+// IsSlug reports whether s consists of lowercase words joined by hyphens, like an anti-pattern id.
 func IsSlug(s string) bool {
 	hyphens := 0
 	for i := 0; i < len(s); i++ {

@@ -13,12 +13,12 @@ import (
 	"atelier/internal/source"
 )
 
-// comment is an HTML comment that forms a block of its own.
+// comment is an HTML comment.
 type comment struct {
 	span  source.Span // with its delimiters
-	after source.Span // the next sibling block; empty where there is none
-	first bool        // stands before the first heading
-	// inline says that it stands within a text.
+	after source.Span // the next sibling block, if any
+	first bool        // before the first heading
+	// inline is set for a comment inside a paragraph, heading, or cell.
 	inline bool
 }
 
@@ -52,9 +52,8 @@ func (c *collector) htmlBlock(n *ast.HTMLBlock) {
 	}
 }
 
-// blockComment reads a block of HTML that starts with a comment: it goes on to the
-// end of the line with "-->", whatever stands there. Where it holds no tag, what
-// stands behind is plain.
+// blockComment reads an HTML block that starts with a comment. The block includes the rest of the
+// line after "-->". If plain is set, the block has no tags.
 func (c *collector) blockComment(lines []text.Segment, span source.Span, plain bool) {
 	span.Start += strings.Index(c.doc.File.Slice(span), "<!--")
 	whole := c.doc.File.Slice(span)
@@ -65,8 +64,7 @@ func (c *collector) blockComment(lines []text.Segment, span source.Span, plain b
 		comment.Inner = c.innerComment(lines)
 	}
 	comment.Near = c.nearEnd(comment.Hidden())
-	// A comment of several lines may hold others, whose end is as good as its own;
-	// one that starts with a text was hardly meant to.
+	// A nested "<!--" can be deliberate, but rarely if the outer comment starts with text.
 	started := strings.TrimSpace(strings.TrimPrefix(opening, "<!--")) != ""
 	if !closed || comment.Inner.Len() > 0 && (started || comment.Near.Len() > 0) {
 		c.doc.OpenComments = append(c.doc.OpenComments, comment)
@@ -82,8 +80,7 @@ func (c *collector) blockComment(lines []text.Segment, span source.Span, plain b
 	}
 }
 
-// innerComment is the first line below the start of a comment that would start one of
-// its own, empty where there is none.
+// innerComment returns the first later line that starts another comment, or an empty span.
 func (c *collector) innerComment(lines []text.Segment) source.Span {
 	for _, line := range lines[1:] {
 		text := strings.TrimRight(string(line.Value(c.src)), " \t\n")
@@ -95,7 +92,7 @@ func (c *collector) innerComment(lines []text.Segment) source.Span {
 	return source.Span{}
 }
 
-// nearEnd is the end of a line in a comment that was probably meant to end it.
+// nearEnd finds a mistyped "-->" at the end of a line in a comment.
 func (c *collector) nearEnd(hidden source.Span) source.Span {
 	at := min(hidden.Start+len("<!--"), hidden.End)
 	for line := range strings.Lines(c.doc.File.Text[at:hidden.End]) {
@@ -110,8 +107,7 @@ func (c *collector) nearEnd(hidden source.Span) source.Span {
 	return source.Span{}
 }
 
-// wordsOutside is the extent of the words in raw HTML that are outside comments; it may be
-// empty.
+// wordsOutside returns the span of the words in raw HTML that are outside comments.
 func wordsOutside(raw string) source.Span {
 	var words source.Span
 	tokens := html.NewTokenizer(strings.NewReader(raw))
@@ -133,7 +129,7 @@ func wordsOutside(raw string) source.Span {
 	}
 }
 
-// nodeSpan is the extent of a block, whole tables and lists included.
+// nodeSpan returns the extent of a block, widened to whole lines.
 func (c *collector) nodeSpan(n ast.Node) source.Span {
 	span := c.extent(n)
 	start := c.doc.File.LineSpan(c.doc.File.Line(span.Start)).Start
@@ -141,8 +137,7 @@ func (c *collector) nodeSpan(n ast.Node) source.Span {
 	return source.Span{Start: start, End: end}
 }
 
-// inlineHTML records a piece of raw HTML in the lines of a block: a comment, or
-// tags.
+// inlineHTML records an inline comment or tag.
 func (c *collector) inlineHTML(n *ast.RawHTML) {
 	span := source.Span{Start: n.Segments.At(0).Start, End: n.Segments.At(n.Segments.Len() - 1).Stop}
 	text := c.doc.File.Slice(span)
@@ -152,7 +147,7 @@ func (c *collector) inlineHTML(n *ast.RawHTML) {
 	c.readHTML(n, n.Segments.Sliced(0, n.Segments.Len()))
 }
 
-// htmlBelow records the tags below an inline whose text isn't prose.
+// htmlBelow records the tags inside a node that isn't read as prose, such as an image.
 func (c *collector) htmlBelow(n ast.Node) {
 	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
 		if raw, ok := child.(*ast.RawHTML); ok {
@@ -162,17 +157,16 @@ func (c *collector) htmlBelow(n ast.Node) {
 	}
 }
 
-// A directive is a comment that speaks to the tool.
+// A directive is a comment with an instruction for atelier.
 type directive struct {
 	word string
 	span source.Span // of the word
 	rest string      // what follows the word
-	// sound says that it is written as it should be.
+	// sound is set if the directive is well formed.
 	sound bool
 }
 
-// directiveOf reads "atelier:word rest" from the body of a comment. Other ways to
-// write one of the words are found too, so that they are not silent.
+// directiveOf reads "atelier:word rest" from a comment. It also finds near misses, to report them.
 func directiveOf(body string, at int) (directive, bool) {
 	text := strings.TrimLeft(body, " \t\n")
 	const name = "atelier"
@@ -200,8 +194,7 @@ func directiveOf(body string, at int) (directive, bool) {
 
 var knownDirectives = map[string]bool{"begin": true, "end": true, "ignore": true}
 
-// readComments sorts comments into markers and suppressions, and those that are
-// meant to be one.
+// readComments sorts comments into markers, suppressions, and malformed directives.
 func (d *Document) readComments(comments []comment) {
 	var misplaced *Stray
 	for _, c := range comments {
@@ -247,8 +240,8 @@ func newIgnore(file *source.File, c comment, found directive) *Ignore {
 	return ig
 }
 
-// pairMarkers joins begin and end markers. A file with a fault in its markers
-// has one finding, and no generated blocks, so that nothing is written into it.
+// pairMarkers matches begin and end markers. After a mistake, it reports one finding and drops all
+// generated blocks, so that atelier doesn't write to the file.
 func (d *Document) pairMarkers() {
 	var open *Marker
 	seen := map[string]*Marker{}
@@ -289,14 +282,13 @@ func (d *Document) pairMarkers() {
 	}
 }
 
-// inGenerated reports whether an offset lies between markers.
+// inGenerated reports whether an offset is between markers.
 func (d *Document) inGenerated(offset int) bool {
 	i := sort.Search(len(d.Generated), func(i int) bool { return d.Generated[i].Span.End > offset })
 	return i < len(d.Generated) && d.Generated[i].Span.Contains(offset)
 }
 
-// markGenerated tells blocks, tables, links and link definitions between markers
-// apart.
+// markGenerated flags the blocks, tables, and links between markers.
 func (d *Document) markGenerated() {
 	if len(d.Generated) == 0 {
 		return

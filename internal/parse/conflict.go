@@ -7,8 +7,7 @@ import (
 	"atelier/internal/source"
 )
 
-// conflicts are the lines at which the merge conflicts of a document start. Examples in code
-// aren't conflicts.
+// conflicts returns the first line of each merge conflict, ignoring examples in code blocks.
 func (d *Document) conflicts() []source.Span {
 	text := d.File.Text
 	if !strings.Contains(text, "<<<<<<<") && !strings.Contains(text, ">>>>>>>") {
@@ -25,7 +24,7 @@ func (d *Document) conflicts() []source.Span {
 			continue
 		}
 		if (starts || !open) && (len(found) > 0 || !d.inCode(span.Start)) {
-			found = append(found, span) // a conflict may also open a code block without an end
+			found = append(found, span) // an earlier conflict may have left a code block open
 		}
 		open = starts
 	}
@@ -37,8 +36,7 @@ func (d *Document) inCode(offset int) bool {
 	return slices.ContainsFunc(d.Fences, func(f *Fence) bool { return f.Span.Contains(offset) })
 }
 
-// conflicted is a document with merge conflicts. It has no parts, because nobody knows which
-// of the two texts is right.
+// conflicted returns an empty document with one finding per merge conflict.
 func conflicted(file *source.File, conflicts []source.Span) *Document {
 	d := newDocument(file)
 	for _, at := range conflicts {

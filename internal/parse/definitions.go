@@ -11,8 +11,8 @@ import (
 // definitionBatch is how many lines of definitions goldmark gets at once.
 const definitionBatch = 100
 
-// batchedDefinitions reads link reference definitions, as they stand at the end of a
-// changelog, some at a time: goldmark copies all lines of the paragraph for each.
+// batchedDefinitions reads long runs of link definitions in batches, because goldmark copies the
+// whole paragraph for each definition.
 type batchedDefinitions struct{ parser.ParagraphTransformer }
 
 // Transform implements [parser.ParagraphTransformer].
@@ -68,8 +68,8 @@ func startsLabel(line text.Segment, src []byte) bool {
 	return bytes.HasPrefix(bytes.TrimSpace(line.Value(src)), []byte("["))
 }
 
-// affordableDefinitions reports whether goldmark may read the definitions that start a
-// paragraph all at once.
+// affordableDefinitions reports whether the budget allows reading a paragraph's definitions at
+// once.
 func affordableDefinitions(lines *text.Segments, src []byte, pc parser.Context) bool {
 	if lines.Len() == 0 || !startsLabel(lines.At(0), src) {
 		return true

@@ -1,6 +1,5 @@
-// Package parse reads one Markdown file into a [Document]: what the file says on its own, each
-// part with its place. The meaning across files (which domain a document belongs to, what a
-// reference resolves to) is the business of package corpus.
+// Package parse reads one Markdown file into a [Document], with the location of each part. Package
+// corpus handles everything that involves several files, such as resolving references.
 package parse
 
 import (
@@ -20,11 +19,11 @@ import (
 // A Document is one parsed Markdown file.
 type Document struct {
 	File *source.File
-	// prefixes are those of the ids of principles, if they have any.
+	// prefixes are the custom prefixes of principle ids, such as "SEC".
 	prefixes []string
-	body     int // where the text starts that goldmark read, or -1
+	body     int // offset of the Markdown, or -1 if it wasn't parsed
 	tree     atomic.Pointer[ast.Document]
-	// Front is the YAML front matter; its Span is empty where there is none.
+	// Front is the front matter. Its Span is empty if the file has none.
 	Front FrontMatter
 	// Title is the title in the front matter, or else the text of the first level-1
 	// heading, or "".
@@ -34,7 +33,7 @@ type Document struct {
 	Lead string
 
 	Sections []*Section
-	// Blocks are by offset; no two overlap.
+	// Blocks are sorted by offset and don't overlap.
 	Blocks   []*Block
 	Tables   []*Table
 	Items    []*Item
@@ -44,8 +43,8 @@ type Document struct {
 	// HTMLLinks are the links and images of raw HTML, which are not among Links.
 	HTMLLinks []*Link
 	Mentions  []*Mention
-	// Loose are texts that may be meant as links, and Tags counts other texts in brackets.
-	// Both leave out generated blocks.
+	// Loose lists possibly malformed links, and Tags counts other bracketed text. Both leave out
+	// generated blocks.
 	Loose     []LooseLink
 	Tags      int
 	Generated []*Generated
@@ -54,60 +53,55 @@ type Document struct {
 	Strays    []*Stray
 	RawHTML   []*RawHTML
 	HTMLTexts []HTMLText
-	html      map[int][]HTMLPiece // by the place of their nodes
+	html      map[int][]HTMLPiece // by the location of their nodes
 	// Contributors is the list that the all-contributors bot writes. Its links, such as
 	// "#code-name", only carry a tooltip.
 	Contributors source.Span
-	// Accidental are the lists and headings that nobody meant.
+	// Accidental lists unintended lists and headings.
 	Accidental []AccidentalList
-	// OpenComments are the comments that lack their end, and BehindComments the text after a
-	// comment on the same line.
+	// OpenComments are unclosed comments. BehindComments is the text on the same line after a
+	// comment.
 	OpenComments   []OpenComment
 	BehindComments []BehindComment
 	Principles     []*Definition
 	Cores          []*Definition
 	Patterns       []*Definition
-	// Header is the derivation header, nil where there is none.
+	// Header is the derivation header, or nil.
 	Header *Header
 	// Relations is the relationship list, in order.
 	Relations []*Relation
-	// Coverage are the claims of core principles touched.
+	// Coverage lists the claims about how many core principles a domain touches.
 	Coverage []*CoverageClaim
 	// Anchors are the ids of headings and of raw HTML.
 	Anchors *Anchors
-	// Problems are findings of reading the file itself.
+	// Problems are the findings from reading the file.
 	Problems []*diag.Diagnostic
-	// unspaced are the definitions whose heading is none, for want of a
-	// space ("###P4. Title").
+	// unspaced lists the definitions whose heading lacks a space ("###P4. Title").
 	unspaced []*Definition
-	hides    bool // what an outline has of HidesText
+	hides    bool // the result of HidesText, kept in an outline
 }
 
-// FrontMatter is the YAML block at the head of a document.
+// FrontMatter is the metadata block at the top of a document.
 type FrontMatter struct {
 	Span source.Span
-	// Values are the keys as goldmark-meta reads them.
+	// Values are the values that goldmark-meta decoded.
 	Values map[string]any
-	// Keys is the place of each top-level key.
+	// Keys is the location of each top-level key.
 	Keys map[string]source.Span
 }
 
-// A Section is a heading and the content under it, up to the next heading of the same or a
-// higher level.
+// A Section is a heading and its content, up to the next heading of the same or a higher level.
 type Section struct {
 	Level int
-	// Text is the heading as a reader sees it; Title is that without its
-	// annotation.
+	// Text is the heading as plain text. Title is the same without the annotation.
 	Text, Title string
 	Anchor      string
 	// Number is the leading number of "4. Relationships", or 0.
 	Number int
 	Block  *Block
-	// Span is the heading's text; Body runs from the heading's line to the
-	// end of the section.
+	// Span covers the heading's text, and Body covers the whole section.
 	Span, Body source.Span
-	// Annotation is the closing parenthesis of the heading, empty where it
-	// names nothing.
+	// Annotation is the parenthesized list of references at the end of the heading, if any.
 	Annotation source.Span
 	*Named
 	// Parent is the section around this one, or nil.
@@ -125,14 +119,13 @@ type Named struct {
 // unnamed is shared by all sections without an annotation.
 var unnamed = &Named{}
 
-// Annotated reports whether the heading's parenthesis names anything.
+// Annotated reports whether the heading has an annotation.
 func (s *Section) Annotated() bool {
 	return len(s.Principles)+len(s.Cores)+len(s.IDs)+len(s.CrossLinks) > 0
 }
 
-// Attribute is the id that a list of attributes at the end of the heading gives
-// it where they are on, "limits" for "## Upper Limits {#limits}", or "". Here they
-// are off. MDX writes them as comments, "{/* #limits */}".
+// Attribute returns the custom id in "## Upper Limits {#limits}" or MDX's "{/* #limits */}", or "".
+// Other site generators use this id, but atelier doesn't.
 func (s *Section) Attribute() string {
 	open := strings.LastIndexByte(s.Text, '{')
 	if open < 0 || !strings.HasSuffix(s.Text, "}") {
@@ -149,7 +142,7 @@ func (s *Section) Attribute() string {
 	return ""
 }
 
-// BlockKind says what kind of block prose is in.
+// BlockKind is the type of a [Block].
 type BlockKind uint8
 
 // The kinds of blocks with prose.
@@ -165,7 +158,7 @@ type Block struct {
 	Span    source.Span
 	Section *Section // the innermost heading above, or nil
 	Quote   int      // depth of block quotes around it
-	Item    *Item    // the list item it is in, or nil
+	Item    *Item    // the enclosing list item, or nil
 	Table   *Table   // the table of a cell
 	Row     int      // row of a cell; -1 is the header
 	Column  int
@@ -174,10 +167,9 @@ type Block struct {
 	Mentions []*Mention
 
 	Kind BlockKind
-	// Generated says that the block is between markers.
+	// Generated is set for a block between markers.
 	Generated bool
-	// Header says that the block is part of the derivation header, and Relation
-	// that it is an entry of the relationship list.
+	// Header marks a block in the derivation header, and Relation one in the relationship list.
 	Header, Relation bool
 }
 
@@ -187,19 +179,17 @@ type Table struct {
 	Section *Section
 	Header  []*Block
 	Rows    []*Row
-	// Head is the header row without the marks of quotes and lists before it.
+	// Head is the header row without leading quote or list markers.
 	Head source.Span
-	// Stray is the first line of text directly below a row, if there is any. GFM reads it
-	// as a row, but it isn't among Rows.
+	// Stray is the first line of prose directly below a row, which GFM mistakes for a row.
 	Stray source.Span
-	// Generated says that the table is between markers.
+	// Generated is set for a table between markers.
 	Generated bool
 	names     []string
-	bar       bool // the header starts with a bar
+	bar       bool // the header starts with a pipe
 }
 
-// Name is the text of a header cell, trimmed and in lower case, "" of one that
-// the table does not have. Tables are known by the name of their first column.
+// Name returns the trimmed, lowercase header of a column, or "" if the column doesn't exist.
 func (t *Table) Name(column int) string {
 	if column >= len(t.names) {
 		return ""
@@ -207,7 +197,7 @@ func (t *Table) Name(column int) string {
 	return t.names[column]
 }
 
-// TableRow is the row that a cell is in, nil for a cell of the header and for other blocks.
+// TableRow returns the row of a body cell, or nil for any other block.
 func (b *Block) TableRow() *Row {
 	if b.Table == nil || b.Row < 0 || b.Row >= len(b.Table.Rows) {
 		return nil
@@ -219,18 +209,15 @@ func (b *Block) TableRow() *Row {
 type Row struct {
 	Table *Table
 	Cells []*Block
-	// Span is the line of the row, and Text that without the marks of the
-	// quotes and lists around it.
+	// Span is the whole line. Text leaves out leading quote and list markers.
 	Span, Text source.Span
-	// Lost is the text of cells beyond the header's count, which a reader
-	// never sees.
+	// Lost is the text of extra cells, which isn't rendered.
 	Lost source.Span
 	// Missing is the number of cells that the row lacks.
 	Missing int
 }
 
-// Cell is the cell in the first column with a name, or nil if the table has no such
-// column or the row is too short. Names are in lower case, as in [Table.Name].
+// Cell returns the cell in the column with a lowercase name, or nil.
 func (r *Row) Cell(name string) *Block {
 	i := slices.Index(r.Table.names, name)
 	if i < 0 || i >= len(r.Cells)-r.Missing {
@@ -253,18 +240,16 @@ type Fence struct {
 	Span     source.Span
 	Text     string
 	Section  *Section
-	// Marks are the marks that open it.
+	// Marks is the opening fence.
 	Marks string
-	// Indented code has no fence; an unclosed one swallows what follows.
+	// Indented is set for code without a fence.
 	Indented bool
 	Closed   bool
-	// Inner is a line in it that would start a block of its own: the end of this one is then
-	// missing, and it swallows the text in between.
+	// Inner is a line inside the block that looks like an opening fence, if there is one.
 	Inner source.Span
 }
 
-// Open reports whether a block lacks its end, and so hides text that was not
-// meant as code.
+// Open reports whether the closing fence is missing, so that the block swallows prose.
 func (f *Fence) Open() bool { return !f.Indented && (!f.Closed || f.Inner.Len() > 0) }
 
 // LinkKind says how a link is written.
@@ -282,12 +267,11 @@ const (
 // A Link is a Markdown link, image or link definition.
 type Link struct {
 	Kind LinkKind
-	// Destination is what it points at, escapes and entities resolved.
+	// Destination is the target, with escapes and entities resolved.
 	Destination string
-	// Span is the destination where it is written; of a reference link its
-	// label.
+	// Span covers the destination, or the label of a reference link.
 	Span source.Span
-	// Whole is the whole link where it is known.
+	// Whole covers the whole link, as far as it is known.
 	Whole source.Span
 	// Label is the label of a definition or a reference.
 	Label string
@@ -295,23 +279,21 @@ type Link struct {
 	Definition *Link
 	Block      *Block
 	Generated  bool
-	// At is the place of goldmark's node, see [Place].
+	// At is the location of goldmark's node, see [Place].
 	At int
 }
 
-// An OpenComment is a comment that is a block of its own and lacks its end, and so
-// hides text that was not meant as one.
+// An OpenComment is a block comment without a closing "-->".
 type OpenComment struct {
-	// Span runs from its start over all that it takes in.
+	// Span covers everything that the comment swallows.
 	Span source.Span
-	// Inner is a line in it that would start a comment of its own, and whose end
-	// ends this one; empty where nothing does.
+	// Inner is the first line of a later comment whose "-->" closes this one, if any.
 	Inner source.Span
-	// Near is what was probably meant as its end, such as "-- >", or empty.
+	// Near is a mistyped closing delimiter, such as "-- >", if any.
 	Near source.Span
 }
 
-// Hidden is what a comment without an end takes in.
+// Hidden returns the text that is hidden by mistake.
 func (c OpenComment) Hidden() source.Span {
 	if c.Inner.Len() > 0 {
 		return source.Span{Start: c.Span.Start, End: c.Inner.Start}
@@ -319,12 +301,10 @@ func (c OpenComment) Hidden() source.Span {
 	return c.Span
 }
 
-// A BehindComment is text that isn't prose, because it follows a comment with which a line
-// begins: Markdown takes the whole line for HTML.
+// A BehindComment is text after a comment that starts a line. Markdown treats the line as HTML.
 type BehindComment struct{ Comment, Text source.Span }
 
-// HidesText reports whether a code block or comment without an end hides a part of
-// the document, so that nothing can be said to be missing in it.
+// HidesText reports whether an unclosed code block or comment hides part of the document.
 func (d *Document) HidesText() bool {
 	return d.hides || len(d.OpenComments) > 0 || slices.ContainsFunc(d.Fences, (*Fence).Open)
 }
@@ -340,18 +320,17 @@ type Definition struct {
 	NumberSpan, TitleSpan source.Span
 	// Statement is the source below the heading.
 	Statement source.Span
-	// Empty says that nothing is below the heading.
+	// Empty is set if there is no content below the heading.
 	Empty bool
-	// Cores are the cores of the sentences that say "derives from".
+	// Cores are the core principles named after "derives from".
 	Cores []*Mention
 	// Malformed says what is wrong with the form of the heading, or "".
 	Malformed string
-	// loose says that the heading may as well be one about the principle,
-	// dropped that it is.
+	// loose marks a heading that may only discuss the principle, and dropped one that does.
 	loose, dropped bool
 }
 
-// IDOf is the id with another number: P7 for P4, and SEC-007 for SEC-004.
+// IDOf returns the id with another number: P7 for P4, and SEC-007 for SEC-004.
 func (d *Definition) IDOf(number int) string {
 	prefix := strings.TrimRight(d.ID, "0123456789")
 	width := 0
@@ -392,8 +371,7 @@ type CoverageClaim struct {
 	Count   int
 	Of      int
 	Touched []*Mention
-	// CountSpan, OfSpan and ListSpan are the two numbers and the list in
-	// parentheses, which is empty where there is none.
+	// CountSpan and OfSpan cover the two numbers, and ListSpan covers the optional list.
 	CountSpan, OfSpan, ListSpan source.Span
 }
 
@@ -404,7 +382,7 @@ type Marker struct {
 	Span  source.Span
 }
 
-// A Generated block is the text between a begin and an end marker.
+// A Generated block is the content between a begin and an end marker.
 type Generated struct {
 	Name       string
 	Begin, End *Marker
@@ -419,23 +397,22 @@ type Ignore struct {
 	Span   source.Span
 	// RuleSpan is the rule's name in the comment.
 	RuleSpan source.Span
-	// Target is the block it silences; Whole says that it is the file.
+	// Target is the block to silence. If Whole is set, it is the whole file.
 	Target source.Span
 	Whole  bool
 }
 
-// A Stray is a comment for atelier that has no effect, because its keyword is unknown or it is
-// inside a paragraph.
+// A Stray is a directive that has no effect, because it is misspelled or inline.
 type Stray struct {
 	// Word is the text after "atelier:", such as "ignroe".
 	Word string
 	// Span is the comment, and WordSpan the word in it.
 	Span, WordSpan source.Span
-	// Inline says that the word is right and the place is wrong.
+	// Inline is set if the directive is correct but misplaced.
 	Inline bool
 }
 
-// BlockAt is the block of prose that holds an offset, or nil.
+// BlockAt returns the block of prose that contains an offset, or nil.
 func (d *Document) BlockAt(offset int) *Block {
 	i := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.Start > offset }) - 1
 	if i < 0 || !d.Blocks[i].Span.Contains(offset) {

@@ -8,30 +8,28 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// goldmark is quadratic in emphasis marks that pair with nothing, in footnotes, and
-// in the cells that rows lack. How many of them a document has is known only while
-// it is parsed, so goldmark's parsers are wrapped, and count what they cause.
+// goldmark takes quadratic time for unmatched emphasis, footnotes, and missing cells. These can
+// only be counted during parsing, so wrappers around its parsers charge them to a budget.
 const (
-	// freeEffort is what a document of any size may cause. A step is one node
-	// that goldmark looks at, a few nanoseconds.
+	// freeEffort is the base budget in steps. A step is one node visit, or a few nanoseconds.
 	freeEffort = 100_000
-	// effortPerByte is what each byte adds to that.
+	// effortPerByte is the additional budget per byte.
 	effortPerByte = 128
-	// cellEffort is what a cell costs that a row lacks: time, and a kilobyte.
+	// cellEffort is the cost of a missing cell, which takes about a kilobyte.
 	cellEffort = 200
-	// tagEffort is what a tag costs: most are a finding of their own.
+	// tagEffort is the cost of a tag, which often produces a finding.
 	tagEffort = 600
 	// linesPerStep is how many lines of a paragraph goldmark passes over in a step.
 	linesPerStep = 4
 )
 
-// effort is what is left of the steps that a document may cause.
+// effort is the remaining budget of a document.
 type effort struct {
 	left      int
-	spent     int    // the offset at which nothing was left, or -1
-	message   string // what there is too much of
+	spent     int    // the offset at which the budget ran out, or -1
+	message   string // the reason why it ran out
 	footnotes int    // definitions so far
-	bars      int    // escaped in the code of tables so far
+	bars      int    // escaped pipes in table code spans so far
 	marks     int    // emphasis marks of this block that goldmark still looks at
 	openers   []*parser.Delimiter
 }
@@ -40,7 +38,7 @@ var effortKey = parser.NewContextKey()
 
 func effortOf(pc parser.Context) *effort { return pc.Get(effortKey).(*effort) }
 
-// spend takes steps off, and reports whether there were enough.
+// spend deducts steps, and reports whether the budget allowed it.
 func (e *effort) spend(steps, at int, message string) bool {
 	if e.spent >= 0 {
 		return false
@@ -51,7 +49,7 @@ func (e *effort) spend(steps, at int, message string) bool {
 	return e.spent < 0
 }
 
-// boundedMarks counts the marks of emphasis and strikethrough.
+// boundedMarks charges for emphasis and strikethrough markers.
 type boundedMarks struct{ parser.InlineParser }
 
 // Parse implements [parser.InlineParser].
@@ -66,13 +64,13 @@ func (b boundedMarks) Parse(parent ast.Node, block text.Reader, pc parser.Contex
 		e.marks, e.openers = 0, e.openers[:0]
 	}
 	if !e.spend(e.cost(d), d.Segment.Start, "this paragraph has too many unmatched emphasis markers (* _ ~)") {
-		d.CanOpen, d.CanClose = false, false // goldmark passes over it
+		d.CanOpen, d.CanClose = false, false // so that goldmark skips it
 	}
 	return n
 }
 
-// cost is how many marks goldmark may look at to find the partner of a mark. It is one if that
-// is the nearest, which is taken off with it, or else all before it.
+// cost estimates the steps to match a marker: one if the nearest opener fits, or else one for each
+// earlier marker.
 func (e *effort) cost(d *parser.Delimiter) int {
 	last := len(e.openers) - 1
 	switch {
@@ -114,8 +112,7 @@ func (b boundedFootnotes) Open(parent ast.Node, reader text.Reader, pc parser.Co
 	return n, state
 }
 
-// boundedReferences counts the references to footnotes: for each of them goldmark
-// goes through the definitions, and once more to sort them.
+// boundedReferences charges for footnote references. goldmark scans all definitions twice for each.
 type boundedReferences struct{ parser.InlineParser }
 
 // Parse implements [parser.InlineParser].
@@ -130,7 +127,7 @@ func (b boundedReferences) Parse(parent ast.Node, block text.Reader, pc parser.C
 	return b.InlineParser.Parse(parent, block, pc)
 }
 
-// affordable reports whether the rows of a table may be filled up to its columns.
+// affordable reports whether the budget allows padding a table's short rows.
 func affordable(rows *text.Segments, first, columns int, src []byte, pc parser.Context) bool {
 	e := effortOf(pc)
 	for i := first; i < rows.Len(); i++ {
@@ -142,7 +139,7 @@ func affordable(rows *text.Segments, first, columns int, src []byte, pc parser.C
 		if !bytes.Contains(row.Value(src), []byte("`")) {
 			continue
 		}
-		// goldmark compares each bar that is escaped in code with all others.
+		// goldmark compares each escaped pipe in code with all the others.
 		escaped := bytes.Count(row.Value(src), []byte(`\|`))
 		e.bars += escaped
 		if !e.spend(2*escaped*e.bars, row.Start, "the document has too many escaped pipes in code") {
@@ -152,7 +149,7 @@ func affordable(rows *text.Segments, first, columns int, src []byte, pc parser.C
 	return true
 }
 
-// tooCostly reports a document that took more than goldmark may do for it.
+// tooCostly adds a finding and returns true if the budget ran out.
 func (d *Document) tooCostly(e *effort) bool {
 	if e.spent < 0 {
 		return false
@@ -164,7 +161,7 @@ func (d *Document) tooCostly(e *effort) bool {
 	return true
 }
 
-// linesOf is the number of lines of a block.
+// linesOf returns the number of lines of a block.
 func linesOf(block ast.Node) int {
 	if block.Type() == ast.TypeInline || block.Lines() == nil {
 		return 0
@@ -172,8 +169,7 @@ func linesOf(block ast.Node) int {
 	return block.Lines().Len()
 }
 
-// boundedLinks counts the lines of the paragraphs that links stand in: for each
-// label goldmark goes through them from the last.
+// boundedLinks charges for links. goldmark scans the lines of the paragraph for each label.
 type boundedLinks struct {
 	parser.InlineParser
 	parser.CloseBlocker

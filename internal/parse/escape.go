@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// Escape makes inline Markdown that shows a text as it is.
+// Escape escapes text so that Markdown renders it literally.
 func Escape(text string) string {
 	const special = "\\`*[]<|~$"
 	if !strings.ContainsAny(text, special+"_&") {
@@ -25,8 +25,7 @@ func Escape(text string) string {
 	return b.String()
 }
 
-// Inert keeps GitHub from reading a text as a mention of a user ("@ts-ignore")
-// or of an issue ("#12", "GH-12").
+// Inert keeps GitHub from linking text to a user ("@ts-ignore") or an issue ("#12", "GH-12").
 func Inert(text string) string {
 	var b strings.Builder
 	for i, r := range text {

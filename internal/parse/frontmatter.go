@@ -20,21 +20,17 @@ import (
 	"atelier/internal/source"
 )
 
-// maxFrontMatter bounds the block that is handed to the YAML parsers, which
-// are slow on deeply nested input.
+// maxFrontMatter limits the input to the YAML parsers, which can be slow.
 const maxFrontMatter = 8 << 10
 
-// badYAML is the way out of front matter that is not read.
+// badYAML is the hint for invalid front matter.
 const badYAML = "write “key: value” lines between the two lines of dashes, or remove the front matter"
 
-// metaReader is goldmark with goldmark-meta alone. It sees only blocks that scanFrontMatter has
-// found sound, since goldmark-meta takes any text between two runs of dashes and writes a bad
-// block into the page.
+// metaReader decodes front matter. Validate the block first, because goldmark-meta is too lenient.
 var metaReader = goldmark.New(goldmark.WithExtensions(meta.Meta))
 
-// frontMatterBlock finds the block: a first line "---" and a later line "---", both at column
-// 1. The block must start with a key, or contain nothing but text above the title of the page.
-// A page that opens with a thematic break has none.
+// frontMatterBlock finds the block between a leading "---" line and the next one. To rule out a
+// thematic break, the block must start with a key or be plain text above the title.
 func frontMatterBlock(text string) (block source.Span, body int, open bool) {
 	first, rest, _ := strings.Cut(text, "\n")
 	if strings.TrimRight(first, " \t") != "---" {
@@ -55,9 +51,8 @@ func frontMatterBlock(text string) (block source.Span, body int, open bool) {
 	return source.Span{}, 0, keyed
 }
 
-// textAboveTitle reports whether a block between two lines of dashes is text without marks and
-// blank lines, right above the title of the page. Markdown would make a heading of it, and
-// nobody means one there. A list between two rules is one.
+// textAboveTitle reports whether a block is plain text directly above the page title. Markdown
+// would render it as a heading, which is never intended there.
 func textAboveTitle(block, below string) bool {
 	for line := range strings.Lines(block) {
 		if r, _ := utf8.DecodeRuneInString(line); !unicode.IsLetter(r) && !unicode.IsDigit(r) {
@@ -85,8 +80,7 @@ func startsWithKey(block string) bool {
 	return false
 }
 
-// readFrontMatter validates and reads the block, and returns the offset at
-// which the Markdown starts.
+// readFrontMatter validates and reads the front matter, and returns the offset of the Markdown.
 func (d *Document) readFrontMatter() int {
 	block, body, open := frontMatterBlock(d.File.Text)
 	if open {
@@ -147,7 +141,7 @@ func (d *Document) readFrontMatter() int {
 	return body
 }
 
-// yamlFault is the place and the text of a YAML error.
+// yamlFault returns the location and message of a YAML error.
 func yamlFault(err error, block source.Span, file *source.File) (source.Span, string) {
 	var fault yaml.Error
 	if errors.As(err, &fault) {
@@ -162,7 +156,7 @@ func yamlFault(err error, block source.Span, file *source.File) (source.Span, st
 	return block, firstLine(err.Error())
 }
 
-// yamlOffset is the offset of a token of YAML that starts at the beginning of a line.
+// yamlOffset converts a position in the YAML block to a file offset.
 func yamlOffset(file *source.File, yaml int, at *token.Position) int {
 	line := file.LineSpan(file.Line(yaml) + at.Line - 1)
 	column := at.Column

@@ -11,11 +11,9 @@ import (
 	"atelier/internal/source"
 )
 
-// frontKey is what the front matter may hold under a key that the tool reads.
+// frontKey describes the values that a known key accepts in addition to a string.
 type frontKey struct {
-	// list says that it may be a list of texts.
-	list bool
-	// number says that a number is as good as a text.
+	list   bool
 	number bool
 }
 
@@ -28,8 +26,7 @@ var frontKeys = map[string]frontKey{
 	"requirements": {list: true},
 }
 
-// AliasPage is the page of the site that an alias in front matter stands for. The alias is the
-// path of a Markdown file or page, from the root of the corpus.
+// AliasPage converts an alias, which is a root-relative Markdown or HTML path, to a page address.
 func AliasPage(alias string) (page string, ok bool) {
 	name := strings.TrimPrefix(path.Clean("/"+alias), "/")
 	name = strings.TrimSuffix(strings.TrimSuffix(name, ".md"), ".html")
@@ -39,7 +36,7 @@ func AliasPage(alias string) (page string, ok bool) {
 	return name + ".html", true
 }
 
-// checkFrontMatter finds the values of known keys that nothing could be read from.
+// checkFrontMatter reports invalid values of known keys.
 func (d *Document) checkFrontMatter(at int, pairs []*yamlast.MappingValueNode) {
 	for _, pair := range pairs {
 		key := pair.Key.GetToken().Value
@@ -98,8 +95,8 @@ func (d *Document) frontTitle(title string, at source.Span) {
 	}
 }
 
-// readTOML reads the title and the description from front matter between two lines "+++", as
-// Hugo has it. It returns the offset at which the Markdown starts, 0 if there is none.
+// readTOML reads the title and description from Hugo's "+++" front matter. It returns the offset of
+// the Markdown, or 0 if there is no such block.
 func (d *Document) readTOML() int {
 	first, rest, _ := strings.Cut(d.File.Text, "\n")
 	if strings.TrimRight(first, " \t") != "+++" {
@@ -134,7 +131,7 @@ func (d *Document) readTOML() int {
 	return 0
 }
 
-// tomlText is the text in quotes that a TOML value starts with, or "".
+// tomlText returns the quoted string at the start of a TOML value, or "".
 func tomlText(value string) string {
 	if strings.HasPrefix(value, "'") {
 		text, _, _ := strings.Cut(value[1:], "'")
@@ -148,8 +145,7 @@ func tomlText(value string) string {
 	return text
 }
 
-// plainNode is a YAML value without its anchor or tag, nil for an alias, whose value is
-// elsewhere, and for nothing.
+// plainNode strips the anchor or tag from a YAML value. It returns nil for an alias or null.
 func plainNode(n yamlast.Node) yamlast.Node {
 	switch n := n.(type) {
 	case *yamlast.AnchorNode:

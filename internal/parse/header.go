@@ -5,9 +5,8 @@ import (
 	"strings"
 )
 
-// markHeader finds the derivation header: the first block quote before the second heading of
-// the document that says what it derives from, or at least what it applies. A note before it
-// does not hide it.
+// markHeader finds the derivation header: the first block quote before the second heading that
+// contains "derives from", or else "applies".
 func (d *Document) markHeader() {
 	for _, phrase := range []string{"derives from", "applies "} {
 		if id := d.leadQuote(phrase); id != 0 {
@@ -21,8 +20,7 @@ func (d *Document) markHeader() {
 	}
 }
 
-// leadQuote is the id of the first block quote with a phrase before the second
-// heading, or 0.
+// leadQuote returns the id of the first quote before the second heading that contains phrase, or 0.
 func (d *Document) leadQuote(phrase string) int {
 	for _, b := range d.Blocks {
 		if b.Section != nil && b.Section != d.Sections[0] {
@@ -69,9 +67,8 @@ func (h *Header) readBlock(b *Block) {
 	}
 }
 
-// readApplies reads the principles between two offsets. Those in parentheses
-// belong to a title or gloss; "with" outside of them parts the primary ones from
-// the others.
+// readApplies reads the principles between two offsets, skipping those in parentheses. The word
+// "with" separates the primary principles from the others.
 func (h *Header) readApplies(b *Block, from, end int) {
 	text := b.Prose.Text
 	depth, with, at := 0, false, from

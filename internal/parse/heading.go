@@ -10,11 +10,10 @@ import (
 	"atelier/internal/source"
 )
 
-// readHeading reads what a heading says: its number, its annotation, and
-// whether it defines a principle, a core or a pattern.
+// readHeading reads a heading's number, annotation, and definition.
 func readHeading(d *Document, s *Section) {
 	text := s.Text
-	if text != "" { // else it may be an image
+	if text != "" { // otherwise, keep the alt text of an image
 		s.Title = text
 	}
 	if end, n := digits(text, 0, len(text)); end > 0 && strings.HasPrefix(text[end:], ". ") {
@@ -57,8 +56,7 @@ func readHeading(d *Document, s *Section) {
 	}
 }
 
-// openingParen is the offset of the parenthesis that the last one closes, -1
-// where there is none.
+// openingParen returns the offset of the parenthesis that matches the last one, or -1.
 func openingParen(text string) int {
 	depth := 0
 	for i := len(text) - 1; i >= 0; i-- {
@@ -75,7 +73,7 @@ func openingParen(text string) int {
 	return -1
 }
 
-// definingLetters start the headings that define principles and core principles.
+// definingLetters returns the letters that can start the heading of a definition.
 func (d *Document) definingLetters() []byte {
 	if len(d.prefixes) > 0 {
 		return []byte{'C'}
@@ -83,8 +81,7 @@ func (d *Document) definingLetters() []byte {
 	return []byte{'P', 'C'}
 }
 
-// readDefinition reads `P4. Title`, `C1. Title` and `Pattern 5. X`, and the
-// forms that were meant to be one of the first two.
+// readDefinition reads `P4. Title`, `C1. Title`, their near misses, and `Pattern 5. X`.
 func readDefinition(d *Document, s *Section) {
 	text := s.Text
 	if number, title, ok := patternHeading(text); ok {
@@ -181,7 +178,7 @@ func patternHeading(text string) (int, string, bool) {
 	return number, "", tail == "" || tail == "."
 }
 
-// readDefinitions fills the statements of what headings define.
+// readDefinitions fills in the statement of each definition.
 func (d *Document) readDefinitions() {
 	d.settleDefinitions()
 	defs := slices.Concat(d.Principles, d.Cores)
@@ -212,7 +209,7 @@ func (d *Document) readDefinitions() {
 		def.Cores = append(def.Cores, derivedCores(b)...)
 	}
 	for _, def := range d.unspaced {
-		// Its heading is a line of a paragraph, which may go on.
+		// The heading is part of a paragraph, which may continue with the statement.
 		if def.Section.Block.Span.End > def.Section.Span.End {
 			def.Empty = false
 		}
@@ -224,8 +221,7 @@ func (d *Document) readDefinitions() {
 	}
 }
 
-// owners are the definitions in whose statements the sections stand, the
-// innermost of several.
+// owners maps each section to the innermost definition that contains it.
 func (d *Document) owners(defs []*Definition) map[*Section]*Definition {
 	owners := map[*Section]*Definition{}
 	for _, def := range defs {
@@ -245,8 +241,7 @@ func (d *Document) owners(defs []*Definition) map[*Section]*Definition {
 	return owners
 }
 
-// derivedCores are the cores in code spans of the sentences that say "derives
-// from", or "derive from" where the subject is a plural.
+// derivedCores returns the core principles in code spans after "derives from" or "derive from".
 func derivedCores(b *Block) []*Mention {
 	coreInCode := func(m *Mention) bool { return m.Kind == CoreMention && m.InCode }
 	if !slices.ContainsFunc(b.Mentions, coreInCode) {
@@ -263,8 +258,7 @@ func derivedCores(b *Block) []*Mention {
 	return cores
 }
 
-// indexFold is the offset of a text in lower-case ASCII letters, without regard
-// to case, or -1.
+// indexFold returns a case-insensitive [strings.Index]. sub must start with a lowercase ASCII letter.
 func indexFold(text, sub string) int {
 	for i := 0; i+len(sub) <= len(text); i++ {
 		if text[i]|0x20 == sub[0] && strings.EqualFold(text[i:i+len(sub)], sub) {

@@ -14,13 +14,13 @@ import (
 // RawHTML is a tag in the source.
 type RawHTML struct {
 	Span source.Span
-	// Tag is the name in lower case.
+	// Tag is the name in lowercase.
 	Tag string
-	// Closing says that it is an end tag, and Empty that it has none.
+	// Closing marks an end tag, and Empty marks a void element.
 	Closing, Empty bool
 	Attributes     map[string]string
 	Fate           Fate
-	// End is the end tag of a start tag, nil if it has none of its own.
+	// End is the matching end tag, or nil.
 	End *RawHTML
 	// Link is the link of an <a href>, or the image of an <img src>.
 	Link *Link
@@ -28,8 +28,7 @@ type RawHTML struct {
 	parent *RawHTML // the element around it, in the same part of the page
 }
 
-// A Fate says what a page shows of a tag. The text between tags is always shown,
-// except for scripts and styles.
+// A Fate says how a tag is rendered. Text between tags is always shown, except scripts and styles.
 type Fate uint8
 
 // The fates of tags.
@@ -58,7 +57,7 @@ type HTMLText struct {
 	Text    string
 }
 
-// HTML are the pieces of a node with raw HTML, comments left out.
+// HTML returns the pieces of a raw HTML node, without comments.
 func (d *Document) HTML(n ast.Node) []HTMLPiece {
 	if n.Kind() != ast.KindRawHTML && n.Kind() != ast.KindHTMLBlock {
 		return nil
@@ -78,9 +77,9 @@ var (
 		time title`)
 	removedTags = source.WordSet(`applet area audio button canvas datalist dialog embed form frame frameset iframe input
 		map marquee math menu meter noembed noframes noscript object optgroup option output param progress script select slot style svg template textarea track video`)
-	// optionalEnds are the tags that the next such tag ends, or the end of what is around them.
+	// optionalEnds lists the elements whose end tag is optional.
 	optionalEnds = source.WordSet(`dd dt li p tbody td tfoot th thead tr`)
-	// parents are the elements that a tag needs around it.
+	// parents lists the elements that can directly contain a tag.
 	parents = map[string][]string{
 		"summary": {"details"}, "li": {"ol", "ul"}, "dt": {"dl"}, "dd": {"dl"}, "caption": {"table"},
 		"thead": {"table"}, "tbody": {"table"}, "tfoot": {"table"}, "tr": {"table", "thead", "tbody", "tfoot"},
@@ -88,16 +87,14 @@ var (
 	}
 )
 
-// IsBlock reports whether a tag starts a line of its own, so that the words
-// before and after it are two.
+// IsBlock reports whether a tag starts a new line, and so separates words.
 func (t *RawHTML) IsBlock() bool {
 	return blockTags[t.Tag] || t.Tag == "br" || t.Tag == "hr" || plainTags[t.Tag] && !inlinePlain[t.Tag] || t.Tag == "option"
 }
 
 var inlinePlain = source.WordSet(`a abbr acronym bdi bdo big data font label nobr picture source span time`)
 
-// EndsBefore reports whether an element ends if a tag follows in it, although it
-// has no end tag there.
+// EndsBefore reports whether the tag next implicitly closes an element.
 func EndsBefore(element, next string) bool {
 	switch element {
 	case "p":
@@ -116,8 +113,7 @@ func EndsBefore(element, next string) bool {
 	return false
 }
 
-// readHTML reads the tags of a node and the text between them. The marks of quotes and
-// lists at the start of its lines are no part of segments.
+// readHTML reads the tags and text of a node. The segments exclude quote and list markers.
 func (c *collector) readHTML(n ast.Node, segments []text.Segment) {
 	var raw strings.Builder
 	type line struct{ joined, source int }
@@ -138,7 +134,7 @@ func (c *collector) readHTML(n ast.Node, segments []text.Segment) {
 		kind := tokens.Next()
 		if kind == html.ErrorToken {
 			if rest := raw.String()[at:]; !hidden && strings.TrimSpace(rest) != "" {
-				pieces = append(pieces, HTMLPiece{Text: rest}) // a tag without its bracket
+				pieces = append(pieces, HTMLPiece{Text: rest}) // a tag without its closing ">"
 			}
 			break
 		}
@@ -174,7 +170,7 @@ func (c *collector) tag(n ast.Node, tokens *html.Tokenizer, kind html.TokenType,
 	alone := strings.TrimSpace(line) == c.doc.File.Slice(span)
 	component := kind == html.SelfClosingTagToken || alone && startsComponent([]byte(strings.TrimSpace(line))) // of a site generator, such as <Tabs>
 	if t.Tag == "br" {
-		t.Closing = false // browsers read </br> so
+		t.Closing = false // browsers treat </br> as <br>
 	}
 	t.Empty = voidTags[t.Tag]
 	for more {
@@ -206,7 +202,7 @@ func (c *collector) tag(n ast.Node, tokens *html.Tokenizer, kind html.TokenType,
 	return t
 }
 
-// fate is what becomes of a tag in a node, if it has the end tag that it needs.
+// fate returns how a tag is rendered, assuming that it is closed.
 func fate(t *RawHTML, n ast.Node) Fate {
 	_, link := t.Attributes["href"]
 	switch {
@@ -214,7 +210,7 @@ func fate(t *RawHTML, n ast.Node) Fate {
 		return Shown
 	case blockTags[t.Tag]:
 		if n.Type() == ast.TypeInline && n.Parent().Type() == ast.TypeInline || n.Parent().Kind() == ast.KindHeading {
-			return Plain // a heading or emphasis has no blocks in it
+			return Plain // headings and emphasis can't contain blocks
 		}
 		return Shown
 	case plainTags[t.Tag]:
@@ -225,10 +221,9 @@ func fate(t *RawHTML, n ast.Node) Fate {
 	return Unknown
 }
 
-// pairTags finds the end tags of the tags in one part of the page. A part is the blocks of a
-// quote, of a list item or of the page itself, or the text of a paragraph.
+// pairTags matches the start and end tags within one paragraph, quote, list item, or page.
 func pairTags(tags []*RawHTML) {
-	const deepest = 50 // browsers and readers bear no more
+	const deepest = 50
 	var open []*RawHTML
 	count := map[string]int{}
 	leave := func(n int) {
@@ -274,7 +269,7 @@ func pairTags(tags []*RawHTML) {
 		}
 	}
 	leave(0)
-	for _, t := range tags { // the elements around a tag come before it
+	for _, t := range tags { // parents come before their children
 		if around := parents[t.Tag]; around != nil && t.Fate == Shown && !t.Closing && (t.parent == nil || t.parent.Fate != Shown || !slices.Contains(around, t.parent.Tag)) {
 			t.Fate = Plain
 		}
@@ -284,7 +279,7 @@ func pairTags(tags []*RawHTML) {
 	}
 }
 
-// htmlText is the text of pieces as a reader sees it, in one line.
+// htmlText returns the text of pieces as a reader sees it, in one line.
 func htmlText(pieces []HTMLPiece) string {
 	var b strings.Builder
 	for _, p := range pieces {
@@ -298,10 +293,9 @@ func htmlText(pieces []HTMLPiece) string {
 	return source.OneLine(b.String())
 }
 
-// htmlHeadings gives the headings in a block of HTML their ids, as GitHub does. The
-// first of level 1 is the title of a page that has no other.
+// htmlHeadings assigns ids to HTML headings, as GitHub does. The first <h1> is a fallback title.
 func (c *collector) htmlHeadings(pieces []HTMLPiece) {
-	start := -1 // of the heading at hand
+	start := -1 // of the current heading
 	for i, p := range pieces {
 		switch {
 		case p.Tag == nil || len(p.Tag.Tag) != 2 || p.Tag.Tag[0] != 'h' || p.Tag.Tag == "hr":
@@ -322,7 +316,7 @@ func (c *collector) htmlHeadings(pieces []HTMLPiece) {
 	}
 }
 
-// htmlAlt is the text that stands for the first image that has one.
+// htmlAlt returns the first nonempty alt text.
 func htmlAlt(pieces []HTMLPiece) string {
 	for _, p := range pieces {
 		if p.Tag != nil && p.Tag.Tag == "img" && strings.TrimSpace(p.Tag.Attributes["alt"]) != "" {

@@ -11,8 +11,7 @@ import (
 	"atelier/internal/source"
 )
 
-// link records a link node and returns it. goldmark gives neither the end of a
-// link nor the place of its destination: both are scanned for in the source.
+// link records a link. goldmark doesn't locate its end or destination, so this scans the source.
 func (c *collector) link(n ast.Node) *Link {
 	l := &Link{Block: c.block, At: Place(n)}
 	switch n := n.(type) {
@@ -60,7 +59,7 @@ func (c *collector) bracketed(l *Link, pos int, destination []byte, ref *ast.Ref
 	}
 }
 
-// closingBracket is the offset of the bracket that closes the one at open.
+// closingBracket returns the offset of the bracket that closes the one at open.
 func closingBracket(src string, open int) int {
 	depth := 0
 	for i := open; i < len(src); i++ {
@@ -82,8 +81,7 @@ func closingBracket(src string, open int) int {
 	return len(src)
 }
 
-// codeSpanEnd is the offset after the code span that backticks open, or 0. One that ends far
-// away, or in another paragraph, isn't part of a link text.
+// codeSpanEnd returns the end of a code span, or 0 if it is far away or in another paragraph.
 func codeSpanEnd(src string, open source.Span) int {
 	const longest = 4096
 	end := closingRun(src, open, min(len(src), open.End+longest))
@@ -93,8 +91,7 @@ func codeSpanEnd(src string, open source.Span) int {
 	return end
 }
 
-// destinationSpan is the destination that starts after "(", white space and
-// pointy brackets left out.
+// destinationSpan returns the destination after "(", without whitespace and angle brackets.
 func destinationSpan(src string, at int) source.Span {
 	at = skip(src, at, " \t\n>")
 	if at < len(src) && src[at] == '<' {
@@ -121,8 +118,7 @@ func destinationSpan(src string, at int) source.Span {
 	return source.Span{Start: at, End: min(end, len(src))}
 }
 
-// linkEnd is the offset after the parenthesis that closes a link whose
-// destination ends at at; a title may stand between.
+// linkEnd returns the offset after a link's closing parenthesis, given the end of its destination.
 func linkEnd(src string, at int) int {
 	quote := byte(0)
 	for i := at; i < len(src); i++ {
@@ -185,10 +181,10 @@ func unescape(destination []byte) string {
 	return html.UnescapeString(string(util.UnescapePunctuations(destination)))
 }
 
-// linkAttributes are the attributes of HTML tags that hold an address.
+// linkAttributes maps HTML tags to their URL attribute.
 var linkAttributes = map[string]string{"a": "href", "img": "src"}
 
-// linkAttribute is such an attribute with its value, in the source of a tag.
+// linkAttribute matches a URL attribute and its value.
 var linkAttribute = regexp.MustCompile(`(?i)[\s"'/](?:href|src)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))`)
 
 // htmlLink records the address in a tag of raw HTML.

@@ -10,35 +10,29 @@ import (
 	"atelier/internal/source"
 )
 
-// A LooseLink is text that was meant as a link and is none.
+// A LooseLink is text that was meant as a link but doesn't render as one.
 type LooseLink struct {
-	// Label is the label that nothing defines, or "" where there is a destination.
+	// Label is the undefined label, or "" if there is a destination.
 	Label string
-	// Note says that the label is that of a footnote.
+	// Note is set for a footnote label.
 	Note bool
-	// Destination is that without its title.
+	// Destination doesn't include the title.
 	Destination string
-	// Gap is what separates the text in brackets from the destination, and Swapped
-	// says that the brackets and parentheses are in each other's place. If neither
-	// is set, the destination holds a space.
+	// Gap is the space in "[text] (a.md)", and Swapped locates the delimiters in "(text)[a.md]". If
+	// neither is set, the destination contains a space.
 	Gap     source.Span
 	Swapped [3]source.Span
 	// Span is the label or the destination.
 	Span source.Span
-	// Leads says that it opens a list item which goes on with a word, as a
-	// tag does: "[reviewer][urgent] The new plan".
+	// Leads is set if it starts a list item like a tag: "[reviewer][urgent] The new plan".
 	Leads bool
 }
 
-// farthest is how far, in bytes, the end of a parenthesis, a label or a destination is looked
-// for. Otherwise, one that is never closed would be followed to the end of the block again and
-// again.
+// farthest limits the search for a closing delimiter, in bytes, to avoid quadratic time.
 const farthest = 1000
 
-// LooseLinks finds the texts of a block that have nearly the form of a link and reach the
-// reader as plain text. Examples are "[text][label]", "[label][]" and "[^note]" that nothing
-// defines, "[text](my file.md)", "[text] (a.md)" and "(text)[a.md]". It also counts the texts
-// in brackets that stand alone, as tags do.
+// LooseLinks finds undefined labels and footnotes, "[text](my file.md)", "[text] (a.md)", and
+// "(text)[a.md]". It also counts lone bracketed text, which may be tags.
 func (b *Block) LooseLinks(file *source.File) (found []LooseLink, alone int) {
 	if !strings.Contains(b.Prose.Text, "[") {
 		return nil, 0
@@ -50,7 +44,7 @@ func (b *Block) LooseLinks(file *source.File) (found []LooseLink, alone int) {
 		}
 		switch {
 		case strings.HasPrefix(s.text[s.at:], "://"):
-			// Brackets in an address are part of it.
+			// Skip brackets inside a URL.
 			if end := strings.IndexAny(s.text[s.at:], " \t<>"); end >= 0 {
 				s.at += end
 			} else {
@@ -65,8 +59,7 @@ func (b *Block) LooseLinks(file *source.File) (found []LooseLink, alone int) {
 	return s.found, s.lone
 }
 
-// looseScanner walks the joined text of a block. Links that are links have left
-// no brackets in it.
+// looseScanner walks the text of a block, in which valid links no longer have brackets.
 type looseScanner struct {
 	prose *Prose
 	text  string
@@ -74,9 +67,9 @@ type looseScanner struct {
 	at    int
 	code  int // the next code span
 	item  bool
-	alone int  // the end of the last standalone text in brackets
-	lone  int  // how many such texts there are
-	tags  bool // two such texts stood side by side: brackets are tags here
+	alone int  // the end of the last lone bracketed text
+	lone  int  // the number of lone bracketed texts
+	tags  bool // two of them were adjacent, so they are tags
 	found []LooseLink
 }
 
@@ -93,8 +86,7 @@ func (s *looseScanner) skipCode() bool {
 	return true
 }
 
-// literal reports whether the character at an offset appears in the source as itself, not
-// escaped and not as an entity, and where.
+// literal returns the source offset of a character, and false if it is escaped or an entity.
 func (s *looseScanner) literal(offset int) (at int, ok bool) {
 	at = s.prose.Span(offset, offset+1).Start
 	if at >= len(s.src) || s.src[at] != s.text[offset] {
@@ -107,7 +99,7 @@ func (s *looseScanner) literal(offset int) (at int, ok bool) {
 	return at, escapes%2 == 0
 }
 
-// bracket reads what may be a link whose text opens at the offset.
+// bracket reads a possible link that starts at the current offset.
 func (s *looseScanner) bracket() {
 	open := s.at
 	s.at++
@@ -137,27 +129,25 @@ func (s *looseScanner) bracket() {
 	}
 	s.tags = s.tags || s.tagBefore(open)
 	s.alone = closing + 1
-	if utf8.RuneCountInString(strings.TrimSpace(s.text[open+1:closing])) > 1 { // "[x]" is a box
+	if utf8.RuneCountInString(strings.TrimSpace(s.text[open+1:closing])) > 1 { // "[x]" is a checkbox
 		s.lone++
 	}
 }
 
-// tagBefore reports whether a standalone text in brackets comes right before an offset: "[slow]
-// [serial]".
+// tagBefore reports whether a tag comes directly before an offset, as in "[slow] [serial]".
 func (s *looseScanner) tagBefore(open int) bool {
 	return s.alone > 0 && s.alone <= open && strings.TrimSpace(s.text[s.alone:open]) == ""
 }
 
-// opensLink reports whether a bracket after the text can open a link: one that follows a word,
-// another bracket, or a closing mark is an index.
+// opensLink reports whether a link can follow the text. Directly after a word or bracket, "[" is an
+// index.
 func opensLink(before string) bool {
 	r, _ := utf8.DecodeLastRuneInString(before)
 	return before == "" || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_[])}", r)
 }
 
-// closing is the offset of the mark that closes one opened before start, with
-// its place in the source; -1 where there is none within reach. Square brackets
-// do not nest in a link that is none.
+// closing returns the text and source offsets of the closing delimiter, or -1 if it isn't nearby.
+// Parentheses can nest, but square brackets can't.
 func (s *looseScanner) closing(start int, open, shut byte) (offset, at int) {
 	depth := 0
 	code := s.prose.Code()[s.code:]
@@ -197,7 +187,7 @@ func (s *looseScanner) label(open, closing int) {
 	}
 	text, label := s.text[open+1:closing], s.text[closing+2:end]
 	if strings.HasPrefix(label, "^") {
-		return // read as a note of its own
+		return // read later as a footnote
 	}
 	s.at = end + 1
 	if label == "" {
@@ -227,10 +217,10 @@ func (s *looseScanner) collapsed(open, closing int) {
 	s.found = append(s.found, LooseLink{Label: label, Span: s.prose.Span(open+1, closing)})
 }
 
-// noteName is the label of a footnote. In a pattern such as "[^a-z]+" more follows.
+// noteName matches a footnote label.
 var noteName = regexp.MustCompile(`^\^[\pL\pN_][\pL\pN_.-]*$`)
 
-// note reads "[^note]". A line that starts with "[^note]:" was meant to define it.
+// note reads "[^note]", but not a definition or a regular expression such as "[^a-z]+".
 func (s *looseScanner) note(open, closing int) bool {
 	label := s.text[open+1 : closing]
 	rest := s.text[closing+1:]
@@ -245,7 +235,7 @@ func (s *looseScanner) note(open, closing int) bool {
 	return true
 }
 
-// apart reads "[text] (a.md)": one space keeps the link from being one.
+// apart reads "[text] (a.md)".
 func (s *looseScanner) apart(open, closing, to int) bool {
 	if utf8.RuneCountInString(strings.TrimSpace(s.text[open+1:closing])) < 2 || !strings.HasPrefix(s.text[closing+1:], " (") {
 		return false
@@ -286,8 +276,7 @@ func (s *looseScanner) swapped(open, closing int) bool {
 	return true
 }
 
-// destinationAlone reports whether a text is an address on the web, or may be the
-// path of a file: one word with a slash, a fragment, or an ending.
+// destinationAlone reports whether text is a URL or looks like a path.
 func destinationAlone(text string) bool {
 	if text == "" || strings.ContainsAny(text, " \t\n<>()[]") {
 		return false
@@ -300,22 +289,21 @@ func destinationAlone(text string) bool {
 	return strings.ContainsAny(text, "/.#")
 }
 
-// holdsLink reports whether a link is between two offsets: no link holds one.
+// holdsLink reports whether a link starts between two offsets. Links can't nest.
 func (s *looseScanner) holdsLink(start, end int) bool {
 	links := s.prose.links
 	from := sort.Search(len(links), func(i int) bool { return links[i].Start > start })
 	return from < len(links) && links[from].Start < end
 }
 
-// wordFollows reports whether text goes on, after a space, with a word.
+// wordFollows reports whether text starts with a space and a word.
 func wordFollows(text string) bool {
 	rest := strings.TrimLeft(text, " ")
 	r, _ := utf8.DecodeRuneInString(rest)
 	return len(rest) < len(text) && unicode.IsLetter(r)
 }
 
-// isIndex reports whether the text between brackets is that of "[0][1]", "[i][j]" or
-// `["key"][0]`.
+// isIndex reports whether bracketed text is an index, as in "[i][j]" or `["key"][0]`.
 func isIndex(text string) bool {
 	quoted := len(text) > 1 && strings.ContainsRune(`"'`, rune(text[0])) && text[len(text)-1] == text[0]
 	return quoted || utf8.RuneCountInString(text) == 1 || strings.Trim(text, "0123456789") == ""
@@ -353,8 +341,7 @@ func withoutTitle(written string) string {
 	return written
 }
 
-// spacedFile reports whether a destination is the path of a file or folder with
-// a space in it, and no prose that happens to follow a bracket.
+// spacedFile reports whether a destination looks like a path with a space rather than prose.
 func spacedFile(destination string) bool {
 	name, _, _ := strings.Cut(destination, "#")
 	if !strings.Contains(name, " ") || strings.ContainsAny(name, "<>\"") || strings.Contains(name, ", ") || strings.Contains(name, ":") {

@@ -6,28 +6,25 @@ import (
 	"atelier/internal/source"
 )
 
-// A LostDefinition is a line that was meant to define the label of links, and is
-// text of a paragraph.
+// A LostDefinition is a line that was meant as a link definition but renders as text.
 type LostDefinition struct {
-	// Label is the label in the form in which labels are compared.
+	// Label is the normalized label.
 	Label string
 	// Span is the label in its brackets.
 	Span source.Span
-	// Destination is the text after the colon, without a title, and DestinationSpan its place.
+	// Destination is the text after the colon, without a title.
 	Destination     string
 	DestinationSpan source.Span
-	// First says that the paragraph starts with it, so that it is its own form
-	// that makes it none. A definition cannot interrupt a paragraph.
+	// First is set if the line starts its paragraph. On any other line, a definition isn't allowed.
 	First bool
 }
 
-// Spaced reports whether a space in the destination makes it no definition.
+// Spaced reports whether a space in the destination breaks the definition.
 func (l LostDefinition) Spaced() bool {
 	return l.First && strings.Contains(l.Destination, " ") && !strings.ContainsAny(l.Destination, "<\"'")
 }
 
-// Unpaired reports whether parentheses in the destination that do not pair make
-// it no definition.
+// Unpaired reports whether unbalanced parentheses in the destination break the definition.
 func (l LostDefinition) Unpaired() bool {
 	return l.First && !strings.HasPrefix(l.Destination, "<") && strings.Count(l.Destination, "(") != strings.Count(l.Destination, ")")
 }

@@ -10,13 +10,10 @@ import (
 	"atelier/internal/source"
 )
 
-// Headings that were meant to define a principle or a core and do not have the
-// form "### P4. Title" still count as its definition, so that one slip does not
-// make every citation of it dangle. Which of them were meant that way only the
-// whole document shows.
+// A heading that nearly has the form "### P4. Title" still counts as a definition, so that one typo
+// doesn't break every citation. Deciding which headings count requires the whole document.
 
-// loose reports whether what follows the number could also be running text:
-// "P4 in practice" against "P4: Title".
+// loose reports whether the heading could be ordinary text, such as "P4 in practice".
 func (r headingRest) loose() bool {
 	return r.separator == "" || !strings.ContainsRune(".:)", rune(r.separator[0]))
 }
@@ -38,8 +35,7 @@ func malformed(s *Section, rest headingRest) string {
 	return ""
 }
 
-// dropAnnotation takes the annotation of a heading off the title of what the
-// heading defines.
+// dropAnnotation removes a heading's annotation from the title of its definition.
 func (d *Document) dropAnnotation(s *Section, open int) {
 	for _, defs := range [][]*Definition{d.Principles, d.Cores, d.Patterns} {
 		if len(defs) == 0 || defs[len(defs)-1].Section != s {
@@ -53,8 +49,8 @@ func (d *Document) dropAnnotation(s *Section, open int) {
 	}
 }
 
-// settleDefinitions finds the definitions that are no headings, drops the
-// headings that only speak of a principle, and marks the mentions that define.
+// settleDefinitions adds unspaced headings, drops those that only discuss a principle, and marks
+// the defining mentions.
 func (d *Document) settleDefinitions() {
 	d.readUnspaced()
 	d.Principles = settle(d.Principles)
@@ -68,9 +64,7 @@ func (d *Document) settleDefinitions() {
 	}
 }
 
-// settle keeps the headings of the right form and, of the others that could be
-// running text, those whose number nothing else defines and which fit into the
-// sequence.
+// settle drops each loose heading whose number is already taken or doesn't fit the sequence.
 func settle(defs []*Definition) []*Definition {
 	slices.SortStableFunc(defs, func(a, b *Definition) int { return a.Section.Span.Start - b.Section.Span.Start })
 	taken := map[int]bool{}
@@ -99,8 +93,7 @@ func settle(defs []*Definition) []*Definition {
 	})
 }
 
-// readUnspaced finds "###P4. Title", which Markdown takes for a paragraph, or
-// for one more line of the paragraph above.
+// readUnspaced finds "###P4. Title", which Markdown treats as paragraph text.
 func (d *Document) readUnspaced() {
 	for _, b := range d.Blocks {
 		if b.Kind != ParagraphBlock || b.Quote > 0 || b.Item != nil || b.Generated {
@@ -115,8 +108,7 @@ func (d *Document) readUnspaced() {
 			}
 		}
 	}
-	// The statement ends where the next heading starts, be it a real one or
-	// one of these.
+	// A statement ends at the next heading, whether real or unspaced.
 	end, below := len(d.File.Text), len(d.Sections)
 	for _, def := range slices.Backward(d.unspaced) {
 		for below > 0 && d.Sections[below-1].Body.Start > def.Section.Span.Start {
@@ -130,8 +122,7 @@ func (d *Document) readUnspaced() {
 	}
 }
 
-// unspacedHeading reads one line as a heading that lacks the space after its
-// marks. A no-break space is none.
+// unspacedHeading reads a line as a heading that lacks a regular space after the "#".
 func (d *Document) unspacedHeading(b *Block, line source.Span) *Definition {
 	text := strings.TrimLeft(d.File.Slice(line), " ")
 	level := len(text) - len(strings.TrimLeft(text, "#"))
@@ -160,8 +151,7 @@ func (d *Document) unspacedHeading(b *Block, line source.Span) *Definition {
 	return nil
 }
 
-// unspacedAround is the definition without a heading in whose statement an
-// offset lies, or nil.
+// unspacedAround returns the unspaced definition that contains an offset, or nil.
 func (d *Document) unspacedAround(offset int) *Definition {
 	i, _ := slices.BinarySearchFunc(d.unspaced, offset+1, func(def *Definition, at int) int {
 		return def.Section.Body.Start - at

@@ -11,10 +11,8 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// markdown is the one goldmark configuration of the module: CommonMark with
-// tables, strikethrough, task lists and footnotes. Autolinking of bare addresses
-// is off (it alone costs half of the parsing time), and so are heading
-// attributes: ids are set by [Anchors], from the heading's text.
+// markdown parses CommonMark with tables, strikethrough, task lists, and footnotes. Autolinking is
+// off because it doubles the parsing time. Heading attributes are off because [Anchors] sets ids.
 var markdown = newMarkdown()
 
 func newMarkdown() parser.Parser {
@@ -59,9 +57,8 @@ func newMarkdown() parser.Parser {
 	)
 }
 
-// withoutComponents starts no block of HTML with a component such as <Tabs>. MDX, which has
-// components, reads the lines below it as Markdown. In a block of HTML they would be text up
-// to the next blank line.
+// withoutComponents keeps an MDX component such as <Tabs> from starting an HTML block, so that the
+// lines below it are still read as Markdown.
 type withoutComponents struct{ parser.BlockParser }
 
 // Open implements [parser.BlockParser].
@@ -72,8 +69,7 @@ func (w withoutComponents) Open(parent ast.Node, reader text.Reader, pc parser.C
 	return w.BlockParser.Open(parent, reader, pc)
 }
 
-// startsComponent reports whether a line starts with the tag of a component: its name has a
-// capital letter, and HTML has no such element.
+// startsComponent reports whether a line starts with a capitalized tag that isn't an HTML element.
 func startsComponent(line []byte) bool {
 	tag, found := bytes.CutPrefix(bytes.TrimLeft(line, " "), []byte("<"))
 	tag = bytes.TrimPrefix(tag, []byte("/"))
@@ -86,8 +82,7 @@ func startsComponent(line []byte) bool {
 
 const letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
 
-// gfmTasks takes a box for one only where a space follows it, as GFM does:
-// goldmark takes the text of the link "- [x](a.md)" for a box.
+// gfmTasks requires a space after a checkbox, as GFM does, so that "- [x](a.md)" stays a link.
 type gfmTasks struct{ parser.InlineParser }
 
 // Parse implements [parser.InlineParser].
@@ -99,9 +94,7 @@ func (t gfmTasks) Parse(parent ast.Node, block text.Reader, pc parser.Context) a
 	return t.InlineParser.Parse(parent, block, pc)
 }
 
-// closedFence marks, as an attribute, a fenced block that a closing fence ended.
-// goldmark's tree does not say; an unclosed fence swallows the rest of its
-// container, and that is worth a finding.
+// closedFence is the attribute of a code block with a closing fence. goldmark doesn't record this.
 var closedFence = []byte("atelier-closed")
 
 type fenceWatcher struct{ parser.BlockParser }

@@ -7,8 +7,7 @@ import (
 	"atelier/internal/source"
 )
 
-// MentionKind says what a [Mention] looks like. Whether it is one is for
-// package corpus to say, which knows the domains and registers.
+// MentionKind is the form of a [Mention]. Package corpus decides whether it is a real reference.
 type MentionKind uint8
 
 // The kinds of mentions.
@@ -17,9 +16,9 @@ const (
 	PrincipleMention MentionKind = iota
 	// CoreMention is C3.
 	CoreMention
-	// PathMention is a code span that holds a path, with what qualifies it.
+	// PathMention is a code span with a path, and its qualifiers.
 	PathMention
-	// BareMention is a path outside of a code span, "edge/iot.md".
+	// BareMention is a path outside a code span, "edge/iot.md".
 	BareMention
 	// BarePattern is "concurrency Pattern 5".
 	BarePattern
@@ -37,40 +36,35 @@ type PhaseCue uint8
 // The cues of a phase.
 const (
 	NoPhase PhaseCue = iota
-	// CertainPhase is told by the words around it.
+	// CertainPhase means that the surrounding words identify a phase.
 	CertainPhase
-	// BeforeID is a P-number right before a register id: a phase where the
-	// id is that of a requirement.
+	// BeforeID means that an id follows. If that id is a requirement, the number is a phase.
 	BeforeID
 )
 
 // A Mention is a piece of prose that may name something defined elsewhere.
 type Mention struct {
 	Block *Block
-	// Index is its place in the mentions of its document, where it is one of
-	// them.
+	// Index is its position in Document.Mentions.
 	Index int
 	// Start and End are offsets into Block.Prose.Text.
 	Start, End int
 	Span       source.Span
-	// Text is what is written, joined, without backticks.
+	// Text is the mention on one line, without backticks.
 	Text string
-	// Number is that of a principle, core, pattern or id; RangeEnd that of
-	// the last id of a range, or 0.
+	// Number identifies the principle, pattern, or id. RangeEnd is the end of an id range, or 0.
 	Number, RangeEnd int
 	// Prefix is the prefix of an id.
 	Prefix string
-	// Path is the path of a path mention without a principle part and
-	// without its fragment; Fragment what follows "#".
+	// Path excludes the principle and the fragment. Fragment is the text after "#".
 	Path, Fragment string
-	// Principle is the number in `domains/a/P9 Title`, or 0, and Title its
-	// title.
+	// Principle and Title are set for a path such as `domains/a/P9 Title`.
 	Principle int
 	Title     string
 	// Pattern and Section are the qualifiers after a path, or nil.
 	Pattern *Qualifier
 	Section *Qualifier
-	// NextID is the prefix of the id that follows, with BeforeID.
+	// NextID is the prefix of the following id if Phase is BeforeID.
 	NextID string
 	// Domain is the word before, which may name a domain ("messaging P3").
 	Domain     string
@@ -79,28 +73,24 @@ type Mention struct {
 	// "P5/P10"), and Slash says that a slash joins the two.
 	Previous *Mention
 	Slash    bool
-	// Range says that this mention and the one before bound a range, as in
-	// "C1–C8".
+	// Range is set if this mention ends a range, as in "C1–C8".
 	Range bool
 
-	// Excess says that the ranges before it name all the ids that those of a document
-	// can name.
+	// Excess is set if the range exceeds the document's limit: see [BoundRanges].
 	Excess bool
-	// InCode says that it is in a code span.
+	// InCode is set inside a code span.
 	InCode bool
-	// Definition says that this mention is the heading that defines it.
+	// Definition is set for the number in a defining heading.
 	Definition bool
 	// Phase says whether a principle mention is a phase.
 	Phase PhaseCue
 	Kind  MentionKind
 }
 
-// MaxRange bounds the ids that one range names. A wider one is a slip: no
-// sentence speaks of a thousand decisions.
+// MaxRange limits the number of ids in one range. A larger range is a typo.
 const MaxRange = 1000
 
-// BoundRanges bounds the ids that the ranges in a text name together: a range of a few
-// bytes takes the time and memory of a thousand ids.
+// BoundRanges limits the total size of the ranges in a text, because each can expand to 1,000 ids.
 func BoundRanges(text string, mentions []*Mention) {
 	left := 5*MaxRange + len(text)
 	for _, m := range mentions {
@@ -111,9 +101,8 @@ func BoundRanges(text string, mentions []*Mention) {
 	}
 }
 
-// Parenthesis is the range of the block's text within the parentheses that follow the mention
-// or the code span it is in. An example is the reason in "derives from `C1 Correctness` (why)".
-// The range may be empty.
+// Parenthesis returns the range inside the parentheses after the mention or its code span, as in
+// "`C1 Correctness` (why)". The range is empty if no parentheses follow.
 func (m *Mention) Parenthesis() (start, end int) {
 	text := m.Block.Prose.Text
 	open := m.End
@@ -142,7 +131,7 @@ type Qualifier struct {
 	end        int
 }
 
-// within are the mentions of a block that start between two offsets.
+// within returns the mentions of a block that start between two offsets.
 func (b *Block) within(start, end int) []*Mention {
 	at := func(offset int) int {
 		return sort.Search(len(b.Mentions), func(i int) bool { return b.Mentions[i].Start >= offset })
@@ -158,10 +147,10 @@ func ofKind(mentions []*Mention, kind MentionKind) []*Mention {
 // After returns the text that follows the mention in its block.
 func (m *Mention) After() string { return m.Block.Prose.Text[m.End:] }
 
-// Before is the text before the mention in its block.
+// Before returns the text before the mention in its block.
 func (m *Mention) Before() string { return m.Block.Prose.Text[:m.Start] }
 
-// InParentheses reports whether the mention is in a parenthesis of its block.
+// InParentheses reports whether the mention is inside parentheses.
 func (m *Mention) InParentheses() bool {
 	before := m.Before()
 	return strings.Count(before, "(") > strings.Count(before, ")")

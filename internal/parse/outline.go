@@ -9,7 +9,7 @@ import (
 // Unseen returns a placeholder for a document that isn't parsed yet.
 func Unseen(path string) *Document { return newDocument(source.NewFile(path, nil)) }
 
-// summarize notes what others often need to know about paragraphs, tables, and code.
+// summarize computes frequently needed facts about paragraphs, tables, and code.
 func (d *Document) summarize() {
 	if start := strings.Index(d.File.Text, "<!-- ALL-CONTRIBUTORS-LIST:START"); start >= 0 {
 		length := strings.Index(d.File.Text[start:], "<!-- ALL-CONTRIBUTORS-LIST:END")

@@ -14,9 +14,8 @@ import (
 	"atelier/internal/source"
 )
 
-// Bytes parses the content of a file. It accepts any bytes and never fails:
-// what cannot be read becomes a finding in [Document.Problems], and such a
-// document has no parts.
+// Bytes parses a file and never fails. Unreadable content produces an empty document with a finding
+// in [Document.Problems].
 func Bytes(path string, content []byte, prefixes ...string) *Document {
 	if len(content) > MaxFileSize {
 		return TooLarge(path, int64(len(content)))
@@ -35,15 +34,14 @@ func Bytes(path string, content []byte, prefixes ...string) *Document {
 	return File(source.NewFile(path, content), prefixes...)
 }
 
-// Unreadable is the document of a file that could not be read: a finding and
-// nothing else.
+// Unreadable returns an empty document with one finding.
 func Unreadable(path, rule, message, hint string) *Document {
 	d := newDocument(source.NewFile(path, nil))
 	d.problem(rule, source.Span{}, message, hint)
 	return d
 }
 
-// TooLarge is the document of a file that is larger than [MaxFileSize].
+// TooLarge returns the document of a file that is larger than [MaxFileSize].
 func TooLarge(path string, size int64) *Document {
 	return Unreadable(path, "source/too-large",
 		fmt.Sprintf("the file was skipped because its size (%d bytes) exceeds the %d MiB limit", size, MaxFileSize>>20),
@@ -54,8 +52,8 @@ func newDocument(file *source.File) *Document {
 	return &Document{File: file, Anchors: &Anchors{}, body: -1}
 }
 
-// File parses a file that is known to be text. The prefixes are those of the ids of principles, such as
-// "SEC" for SEC-001. Without any, principles are numbered P1, P2, and so on.
+// File parses valid text. prefixes are custom prefixes of principle ids, such as "SEC" for SEC-001.
+// By default, principles are numbered P1, P2, and so on.
 func File(file *source.File, prefixes ...string) *Document {
 	d := newDocument(file)
 	d.prefixes = prefixes
@@ -91,8 +89,8 @@ func parseTree(src []byte, body int) (ast.Node, *effort) {
 	return markdown.Parse(reader, parser.WithContext(pc)), spent
 }
 
-// Tree returns goldmark's tree of the document. The first call takes the tree out of the
-// document, because it needs much memory. Later calls parse the text again.
+// Tree returns goldmark's syntax tree. To save memory, the document releases the tree on the first
+// call, so later calls parse the text again.
 func (d *Document) Tree() ast.Node {
 	if tree := d.tree.Swap(nil); tree != nil {
 		return tree
@@ -107,8 +105,7 @@ func (d *Document) Tree() ast.Node {
 // DropTree frees the tree of a document that won't be rendered soon.
 func (d *Document) DropTree() { d.tree.Store(nil) }
 
-// Place is the place of a node in the text. No two links have the same, and no two nodes of
-// raw HTML.
+// Place returns the offset of a node. It is unique among links and among raw HTML nodes.
 func Place(n ast.Node) int {
 	switch n := n.(type) {
 	case *ast.RawHTML:
@@ -143,7 +140,7 @@ type collector struct {
 }
 
 func (c *collector) children(n ast.Node, ctx context) {
-	waiting := len(c.comments) // those from here on wait for the block after them
+	waiting := len(c.comments) // later comments still need their following block
 	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
 		if _, html := child.(*ast.HTMLBlock); html {
 			c.node(child, ctx)
@@ -280,7 +277,7 @@ func (c *collector) fence(n *ast.FencedCodeBlock) {
 	c.doc.Fences = append(c.doc.Fences, f)
 }
 
-// fenceMarks are the marks that a line starts with.
+// fenceMarks returns the run of identical characters at the start of a line.
 func fenceMarks(line string) string {
 	if line == "" {
 		return ""
@@ -288,8 +285,7 @@ func fenceMarks(line string) string {
 	return line[:len(line)-len(strings.TrimLeft(line, line[:1]))]
 }
 
-// startsFence reports whether a line in a block with such marks would start a
-// block of its own, and does not end it.
+// startsFence reports whether a line inside a code block looks like another opening fence.
 func startsFence(line, marks string) bool {
 	const deepest = 3 // spaces before a fence
 	text := strings.TrimLeft(line, " ")
@@ -310,8 +306,7 @@ func (c *collector) code(n ast.Node) string {
 	return b.String()
 }
 
-// linesSpan is the source range of a block's lines, from the first byte of text
-// to the last.
+// linesSpan returns the source range of a block's lines.
 func linesSpan(n ast.Node) source.Span {
 	lines := n.Lines()
 	if lines == nil || lines.Len() == 0 {
@@ -320,7 +315,7 @@ func linesSpan(n ast.Node) source.Span {
 	return source.Span{Start: lines.At(0).Start, End: lines.At(lines.Len() - 1).Stop}
 }
 
-// extent is the source range of a block with its children.
+// extent returns the source range of a block with its children.
 func (c *collector) extent(n ast.Node) source.Span {
 	span := source.Span{Start: -1}
 	_ = ast.Walk(n, func(child ast.Node, entering bool) (ast.WalkStatus, error) {
@@ -344,8 +339,7 @@ func (c *collector) extent(n ast.Node) source.Span {
 	return span
 }
 
-// finish derives what needs the whole file: the ends of sections, markers, and
-// everything that is read from prose.
+// finish computes everything that depends on the whole file.
 func (c *collector) finish() {
 	d := c.doc
 	for _, b := range d.Blocks {
@@ -391,8 +385,7 @@ func (c *collector) finish() {
 	d.summarize()
 }
 
-// endSections gives every section its end: the next heading of its level or a
-// higher one.
+// endSections ends each section at the next heading of the same or a higher level.
 func endSections(d *Document) {
 	var open []*Section
 	for _, s := range d.Sections {

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// phaseVerbs are words that, with "in" behind them, speak of the plan and not
-// of the corpus: a thing is authored, verified or shipped in a phase.
+// phaseVerbs introduce a phase if "in" follows, as in "shipped in P2".
 var phaseVerbs = []string{
 	"authored", "verified", "specified", "pre-specified", "lands", "landed", "land",
 	"shipped", "ships", "ship", "delivered", "delivers", "released", "scheduled", "planned", "merged",
@@ -15,8 +14,7 @@ var phaseVerbs = []string{
 // phaseNouns are words that follow a phase in "this P2 authorship".
 var phaseNouns = []string{"authorship", "authoring", "phase", "milestone", "release", "delivery", "work", "edit", "commit"}
 
-// phase tells whether a P-number is a phase of the roadmap, by the words
-// around it: corpus-format §5.
+// phase uses the surrounding words to decide whether a P-number is a roadmap phase.
 func (s *scanner) phase(i int, m *Mention) (PhaseCue, string) {
 	before, after := s.text[:m.Start], s.text[m.End:]
 	if s.block.Table != nil {
@@ -49,8 +47,7 @@ func (s *scanner) phase(i int, m *Mention) (PhaseCue, string) {
 	return NoPhase, ""
 }
 
-// lastWords are the last two words of text, the last one first, where spaces
-// alone part them from each other and from the end.
+// lastWords returns the last two words in reverse order. Each must be followed by a space.
 func lastWords(text string) [2]string {
 	var words [2]string
 	for i := range words {

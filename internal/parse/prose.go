@@ -10,13 +10,11 @@ import (
 	"atelier/internal/source"
 )
 
-// Prose is the running text of one block (a paragraph, a heading, a table cell)
-// as a reader sees it: lines joined, emphasis and backticks gone, escapes and
-// entities resolved. References are found in it, wherever they wrap; each byte
-// leads back to the source.
+// Prose is the plain text of a block, with lines joined, markup removed, and escapes resolved. Each
+// byte maps back to the source.
 type Prose struct {
 	Text string
-	// Inlines are the code spans, links, images and so on, by start.
+	// Inlines are the code spans, links, and emphasis, sorted by start.
 	Inlines []Inline
 	code    []Range  // the code spans of Inlines
 	links   []Inline // its links
@@ -39,7 +37,7 @@ const (
 	Emphasis
 )
 
-// An Inline is a range of a [Prose] with a meaning of its own.
+// An Inline is a formatted range of a [Prose].
 type Inline struct {
 	Kind InlineKind
 	// Start and End are offsets into Prose.Text.
@@ -48,8 +46,7 @@ type Inline struct {
 	Link *Link
 }
 
-// piece maps a run of joined text onto the source. Where the two lengths differ
-// (an entity, a resolved line break) the run stands for the source as a whole.
+// piece maps a run of text to the source. If the lengths differ, it maps only as a whole.
 type piece struct {
 	joined, source int32
 	length         int32 // in the joined text
@@ -60,12 +57,12 @@ func newPiece(joined, length int, at source.Span) piece {
 	return piece{int32(joined), int32(at.Start), int32(length), int32(at.Len())}
 }
 
-// joins reports whether another piece goes on with this one, byte by byte.
+// joins reports whether next continues this piece byte for byte.
 func (p piece) joins(next piece) bool {
 	return p.length == p.sourceLength && next.length == next.sourceLength && p.source+p.length == next.source
 }
 
-// Span is the source range of the joined range [start, end).
+// Span returns the source range of the joined range [start, end).
 func (p *Prose) Span(start, end int) source.Span {
 	if len(p.pieces) == 0 {
 		return source.Span{}
@@ -77,8 +74,7 @@ func (p *Prose) Span(start, end int) source.Span {
 	return source.Span{Start: at, End: int(p.sourceEnd(int32(end)))}
 }
 
-// anchorText is the text that GitHub makes the anchor of a heading from: a no-break space, or a
-// tag that breaks the line, isn't a space there.
+// anchorText returns the text for a heading's anchor. GitHub drops no-break spaces and <br> there.
 func (p *Prose) anchorText(breaks []int) string {
 	if len(breaks) == 0 {
 		return p.Text
@@ -94,7 +90,7 @@ func (p *Prose) anchorText(breaks []int) string {
 	return b.String() + p.Text[start:]
 }
 
-// ImageText is the text that stands for an image.
+// ImageText returns the alt text of an image.
 func ImageText(image ast.Node, src string) string {
 	var b strings.Builder
 	_ = ast.Walk(image, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
@@ -118,7 +114,7 @@ func ImageText(image ast.Node, src string) string {
 	return strings.TrimSpace(b.String())
 }
 
-// imageTitle is the text of the first image below a heading that has one.
+// imageTitle returns the first nonempty alt text in a heading.
 func imageTitle(heading ast.Node, src string) string {
 	title := ""
 	_ = ast.Walk(heading, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
@@ -157,10 +153,10 @@ func (p *Prose) sourceEnd(end int32) int32 {
 	return c.source + c.sourceLength
 }
 
-// Code are the ranges of the code spans, by start.
+// Code returns the ranges of the code spans, by start.
 func (p *Prose) Code() []Range { return p.code }
 
-// InCode reports whether the joined offset lies in a code span, and which.
+// InCode returns the code span that contains an offset, if any.
 func (p *Prose) InCode(offset int) (Range, bool) {
 	i := sort.Search(len(p.code), func(i int) bool { return p.code[i].End > offset })
 	if i == len(p.code) || p.code[i].Start > offset {
@@ -169,7 +165,7 @@ func (p *Prose) InCode(offset int) (Range, bool) {
 	return p.code[i], true
 }
 
-// InLink reports whether the joined offset lies in the text of a link, and which.
+// InLink returns the link whose text contains an offset, if any.
 func (p *Prose) InLink(offset int) (Inline, bool) {
 	i := sort.Search(len(p.links), func(i int) bool { return p.links[i].End > offset })
 	if i == len(p.links) || p.links[i].Start > offset {
@@ -178,8 +174,7 @@ func (p *Prose) InLink(offset int) (Inline, bool) {
 	return p.links[i], true
 }
 
-// plainProse is the prose of a block that is one run of text without marks, as most cells of
-// tables are, or nil. It is a part of the text of the file.
+// plainProse returns a fast path that avoids copying a block without markup. Otherwise, it returns nil.
 func (c *collector) plainProse(block ast.Node) *Prose {
 	text, ok := block.FirstChild().(*ast.Text)
 	if !ok || text.NextSibling() != nil || text.IsRaw() || text.SoftLineBreak() || text.HardLineBreak() {

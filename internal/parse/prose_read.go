@@ -25,12 +25,11 @@ type proseBuilder struct {
 	// pending is a soft break whose form depends on what follows it.
 	pending     bool
 	pendingSpan source.Span
-	pendingCode bool // the break stands within a code span
+	pendingCode bool // the break is inside a code span
 	lastInCode  bool
 }
 
-// readProse joins the inline children of a block, and records the links and the
-// raw HTML among them.
+// readProse joins the inline children of a block, and records their links and raw HTML.
 func (c *collector) readProse(block ast.Node) *Prose {
 	c.breaks = c.breaks[:0]
 	if p := c.plainProse(block); p != nil {
@@ -78,7 +77,7 @@ func (b *proseBuilder) inline(n ast.Node) {
 		b.write(" ", source.Span{})
 	case *ast.RawHTML:
 		b.c.inlineHTML(n)
-		// A comment or tag within a line isn't text, but some tags break the line.
+		// Inline comments and tags add no text, but some tags break the line.
 		if pieces := b.c.doc.HTML(n); len(pieces) > 0 && pieces[0].Tag != nil && pieces[0].Tag.IsBlock() && b.out.Len() > 0 {
 			if b.flush(" "); !strings.HasSuffix(b.out.String(), " ") {
 				b.c.breaks = append(b.c.breaks, b.out.Len())
@@ -109,7 +108,7 @@ func (b *proseBuilder) codeSpan(n *ast.CodeSpan) {
 		}
 		value := b.src[t.Segment.Start:t.Segment.Stop]
 		if bytes.HasSuffix(value, []byte("\n")) {
-			// White space at a line's end is seen by no one.
+			// Trailing whitespace is invisible.
 			b.verbatim(t.Segment.Start, t.Segment.Start+len(bytes.TrimRight(value, " \t\n")))
 			b.lineBreak(t.Segment.Stop-1, true)
 			continue
@@ -167,7 +166,7 @@ func (b *proseBuilder) text(start, stop int, raw bool) {
 	b.verbatim(start+run, stop)
 }
 
-// entity is the length and value of the character reference src starts with.
+// entity returns the length and value of the character reference src starts with.
 func entity(src []byte) (int, string) {
 	const longest = 33 // the longest named reference of HTML, with & and ;
 	for i := 1; i < len(src) && i < longest; i++ {
@@ -212,8 +211,7 @@ func (b *proseBuilder) write(value string, at source.Span) {
 	b.append(value, at)
 }
 
-// noBreakSpace looks like a space, so it is read as one: no reader can tell two texts apart
-// that differ in it.
+// noBreakSpace is treated as a regular space, because readers can't tell the two apart.
 const noBreakSpace = "\u00a0"
 
 func (b *proseBuilder) noBreak(at source.Span) {
@@ -251,9 +249,7 @@ func (b *proseBuilder) lineBreak(at int, inCode bool) {
 	b.pendingCode = inCode
 }
 
-// flush settles a pending line break, now that the text after it is known. It joins without a
-// space after a hyphen or slash that follows a letter (in code, any character but a space),
-// unless the hyphen hangs ("at- or below"). Other breaks become a space.
+// flush writes a pending line break as a space, unless the lines join into one word.
 func (b *proseBuilder) flush(next string) {
 	if !b.pending {
 		return
@@ -269,8 +265,7 @@ func (b *proseBuilder) flush(next string) {
 	b.append(" ", b.pendingSpan)
 }
 
-// JoinsLines reports whether two lines of running text read as one word where
-// they meet: before is the end of the first, after the start of the second.
+// JoinsLines reports whether a line break between before and after is in the middle of a word.
 func JoinsLines(before, after string) bool {
 	hyphen := strings.HasSuffix(before, "-")
 	if !hyphen && !strings.HasSuffix(before, "/") {
@@ -282,8 +277,7 @@ func JoinsLines(before, after string) bool {
 	return unicode.IsLetter(r) && !suspended
 }
 
-// JoinsCode is the same for two lines of a code span, where any hyphen or slash
-// that follows no space joins.
+// JoinsCode is like [JoinsLines], but for a line break inside a code span.
 func JoinsCode(before string) bool {
 	if len(before) < 2 {
 		return false

@@ -9,8 +9,7 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// scanMentions finds the mentions of a block in one pass over its text. Ids with one of the prefixes name
-// principles.
+// scanMentions finds the mentions in a block. Ids with one of the prefixes name principles.
 func scanMentions(b *Block, prefixes []string) []*Mention {
 	s := &scanner{block: b, text: b.Prose.Text, prefixes: prefixes}
 	for _, code := range b.Prose.Code() {
@@ -56,7 +55,7 @@ func (s *scanner) prose(limit int) {
 	s.at = max(s.at, limit)
 }
 
-// token reads one token of running text that ends at limit at the latest.
+// token reads one token of running text, up to limit.
 func (s *scanner) token(limit int) {
 	c := s.text[s.at]
 	if !util.IsAlphaNumeric(c) {
@@ -64,7 +63,7 @@ func (s *scanner) token(limit int) {
 			s.at++
 			return
 		}
-		// A letter outside ASCII belongs to the word that it is in.
+		// A non-ASCII letter is part of a word.
 		r, n := utf8.DecodeRuneInString(s.text[s.at:])
 		s.at += n
 		if unicode.IsLetter(r) {
@@ -86,8 +85,7 @@ func (s *scanner) token(limit int) {
 	}
 }
 
-// skipWord leaves the word that the scanner is in, with what is joined to it by hyphens, dots
-// and slashes that a citation may not follow.
+// skipWord advances to the end of the current word.
 func (s *scanner) skipWord(limit int) {
 	s.at = limit - len(strings.TrimLeftFunc(s.text[s.at:limit], wordRune))
 }
@@ -95,14 +93,13 @@ func (s *scanner) skipWord(limit int) {
 // wordRune reports whether a character is part of a word.
 func wordRune(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_' }
 
-// endsInWord reports whether text ends in a word or in one of some marks, which
-// join what follows to it.
+// endsInWord reports whether text ends with a word character or one of the marks.
 func endsInWord(text, marks string) bool {
 	r, _ := utf8.DecodeLastRuneInString(text)
 	return wordRune(r) || strings.ContainsRune(marks, r)
 }
 
-// startsInWord reports whether text starts in a word or in one of some marks.
+// startsInWord reports whether text starts with a word character or one of the marks.
 func startsInWord(text, marks string) bool {
 	r, _ := utf8.DecodeRuneInString(text)
 	return wordRune(r) || strings.ContainsRune(marks, r)
@@ -151,8 +148,7 @@ func (s *scanner) numbered(limit int, inCode bool) bool {
 	return true
 }
 
-// opens reports whether a citation may start at offset: after a space, an
-// opening mark, or what joins it to a citation before.
+// opens reports whether a citation may start at offset.
 func (s *scanner) opens(offset int) bool {
 	if endsInWord(s.text[:offset], `.#@$=&\`) {
 		return false
@@ -164,8 +160,7 @@ func (s *scanner) opens(offset int) bool {
 	return true
 }
 
-// participle reports whether the word joined to a P-number ("authored",
-// "planned") makes it a phase.
+// participle reports whether rest starts with a past participle, as in "P2-authored".
 func participle(rest string) bool {
 	word := leadingWord(rest)
 	return len(word) > 4 && strings.HasSuffix(word, "ed")
@@ -229,8 +224,7 @@ func (s *scanner) id(limit int) bool {
 	return true
 }
 
-// ID reads text that is a register id, or a range of ids, and nothing else; nil where it is
-// none. The mention has no block.
+// ID parses text as a single id or range of ids, or returns nil. The mention has no block.
 func ID(text string) *Mention {
 	s := &scanner{text: text}
 	if text == "" || text[0] < 'A' || text[0] > 'Z' || !s.id(len(text)) || s.at != len(text) {
@@ -246,7 +240,7 @@ func (s *scanner) afterMention(offset int) bool {
 	return len(s.found) > 0 && s.found[len(s.found)-1].End == offset
 }
 
-// barePattern reads "Pattern 5" after a lower-case word.
+// barePattern reads "Pattern 5" after a lowercase word.
 func (s *scanner) barePattern(limit int) bool {
 	q := patternAt(s.text, s.at)
 	if q == nil || q.end > limit {
@@ -267,7 +261,7 @@ func (s *scanner) barePattern(limit int) bool {
 	return true
 }
 
-// barePath reads a lower-case path with at least one slash.
+// barePath reads a lowercase path with at least one slash.
 func (s *scanner) barePath(limit int) bool {
 	if endsInWord(s.text[:s.at], `-./@#~\:=&`) {
 		return false
@@ -302,8 +296,7 @@ func isDomainWord(s string) bool {
 	return s != "" && s[0] >= 'a'
 }
 
-// previousWord is the lower-case word right before the end of text, which one
-// space ends; "" where there is none.
+// previousWord returns the lowercase word before the trailing space of text, or "".
 func previousWord(text string) string {
 	text, ok := strings.CutSuffix(text, " ")
 	if !ok {
@@ -336,8 +329,7 @@ func isLowerAlnum(c byte) bool { return c >= 'a' && c <= 'z' || isDigit(c) }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
-// link joins the mentions of a block into lists, finds the domains before them
-// and tells phases from principles.
+// link joins mentions into lists, finds their domains, and distinguishes phases from principles.
 func (s *scanner) link() {
 	var last *Mention
 	for i, m := range s.found {

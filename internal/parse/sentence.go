@@ -9,7 +9,7 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// Sentences are the sentences of the prose, found when they are first asked for.
+// Sentences returns the sentences of the prose, computing them on first use.
 func (p *Prose) Sentences() []Range {
 	if p.sentences.Load() == nil {
 		p.sentences.Store(new(Sentences(p.Text, p.code)))
@@ -17,7 +17,7 @@ func (p *Prose) Sentences() []Range {
 	return *p.sentences.Load()
 }
 
-// Sentence is the sentence that a joined offset is in.
+// Sentence returns the sentence that contains an offset.
 func (p *Prose) Sentence(offset int) Range {
 	sentences := p.Sentences()
 	i := sort.Search(len(sentences), func(i int) bool { return sentences[i].End > offset })
@@ -27,9 +27,8 @@ func (p *Prose) Sentence(offset int) Range {
 	return sentences[i]
 }
 
-// Sentences are the sentences of a text. A full stop, a question or an
-// exclamation mark ends one where white space and no lower-case letter follows,
-// outside of the ranges of code and of parentheses that close.
+// Sentences splits text at each ".", "?", or "!" that is followed by a space and no lowercase
+// letter. It doesn't split inside code or parentheses.
 func Sentences(text string, code []Range) []Range {
 	var out []Range
 	start := 0
@@ -70,8 +69,8 @@ func stops(text string, code []Range) []int {
 	return out
 }
 
-// sentenceEnd is the offset after the sentence that the mark at an offset ends,
-// with the quotes and brackets that it closes, 0 where it ends none.
+// sentenceEnd returns the end of the sentence, including closing quotes, or 0 if the sentence
+// continues.
 func sentenceEnd(text string, at int) int {
 	rest := strings.TrimLeft(text[at+1:], "\"”’')*")
 	end := len(text) - len(rest)
@@ -85,7 +84,7 @@ func sentenceEnd(text string, at int) int {
 	return end
 }
 
-// abbreviations end in a full stop that ends no sentence.
+// abbreviations are followed by a period that doesn't end a sentence.
 var abbreviations = []string{"e.g", "i.e", "vs", "cf", "resp"}
 
 func abbreviates(before string) bool {

@@ -41,7 +41,7 @@ func (c *collector) table(n *extast.Table, ctx context) {
 	}
 }
 
-// tableRow is a row without its cells.
+// tableRow returns a row without its cells.
 func (c *collector) tableRow(t *Table, node ast.Node) *Row {
 	file, at := c.doc.File, max(node.Pos(), 0)
 	r := &Row{Table: t, Span: file.LineSpan(file.Line(at))}
@@ -51,8 +51,7 @@ func (c *collector) tableRow(t *Table, node ast.Node) *Row {
 	return r
 }
 
-// fits reports whether a line below the header is a row, and not text: it has a bar, and
-// starts with one if the header does.
+// fits reports whether a line is a row: it has a pipe, and starts with one if the header does.
 func (t *Table) fits(line string) bool {
 	return strings.HasPrefix(line, "|") || !t.bar && strings.Count(line, "|") > strings.Count(line, `\|`)
 }
@@ -90,7 +89,7 @@ func (c *collector) cells(r *Row, node ast.Node, ctx context) {
 	}
 }
 
-// lost is the text in cells beyond the last column, which readers never see.
+// lost returns the text in cells beyond the last column, which readers never see.
 func (r *Row) lost(file *source.File, written []source.Span) source.Span {
 	if len(written) <= len(r.Cells) {
 		return source.Span{}
@@ -103,8 +102,7 @@ func (r *Row) lost(file *source.File, written []source.Span) source.Span {
 	return source.Span{Start: start + len(text) - len(strings.TrimLeft(text, " \t")), End: start + len(strings.TrimRight(text, " \t"))}
 }
 
-// SplitRow is the range of each cell of a table row. GFM splits a row at every bar without
-// a backslash before it, also in code. The row has no spaces around it.
+// SplitRow returns the cells of a trimmed row. GFM splits at every unescaped pipe, even in code.
 func SplitRow(row string) []source.Span {
 	at, end := 0, len(row)
 	if strings.HasPrefix(row, "|") {
@@ -126,8 +124,8 @@ func SplitRow(row string) []source.Span {
 	return cells
 }
 
-// PipesInCode are the offsets of the bars in a row that split a code span into cells. A
-// backtick beside a space isn't part of such a span, because it may stand for itself.
+// PipesInCode returns the offsets of the pipes that split a code span across cells. It ignores a
+// backtick next to a space, which may be literal.
 func PipesInCode(row string) []int {
 	var pipes []int
 	for at := 0; at < len(row); {
@@ -157,7 +155,7 @@ func PipesInCode(row string) []int {
 	return pipes
 }
 
-// barsIn are the offsets of the bars in a text that split a row.
+// barsIn returns the offsets of the unescaped pipes in text.
 func barsIn(text string) []int {
 	var bars []int
 	for i := range len(text) {
@@ -168,12 +166,12 @@ func barsIn(text string) []int {
 	return bars
 }
 
-// backticks is the run of backticks that starts at an offset.
+// backticks returns the run of backticks that starts at an offset.
 func backticks(src string, at, end int) source.Span {
 	return source.Span{Start: at, End: end - len(strings.TrimLeft(src[at:end], "`"))}
 }
 
-// closingRun is the end of the run of backticks that ends a code span, or 0.
+// closingRun returns the end of the run of backticks that ends a code span, or 0.
 func closingRun(src string, open source.Span, end int) int {
 	for at := open.End; at < end; {
 		next := strings.IndexByte(src[at:end], '`')
@@ -189,8 +187,7 @@ func closingRun(src string, open source.Span, end int) int {
 	return 0
 }
 
-// DelimiterCells is the number of cells of a delimiter row such as "|---|:-:|", and 0 for
-// any other line.
+// DelimiterCells counts the cells of a delimiter row such as "|---|:-:|", or returns 0.
 func DelimiterCells(line string) int {
 	if strings.Trim(line, "-") == "" || strings.Trim(line, "|:- \t\n") != "" {
 		return 0
@@ -207,8 +204,7 @@ func DelimiterCells(line string) int {
 	return len(cells)
 }
 
-// gfmTables makes tables of paragraphs as GFM does. goldmark alone would also take a header
-// with fewer cells than its delimiter row, and add the missing cells.
+// gfmTables rejects a header with fewer cells than its delimiter row, as GFM does.
 type gfmTables struct{ parser.ParagraphTransformer }
 
 // Transform implements [parser.ParagraphTransformer].

@@ -19,18 +19,17 @@ const (
 	DiffInsert DiffOp = "insert"
 )
 
-// A DiffSegment is a run of words that both sides have, or one of them.
+// A DiffSegment is a run of words that was kept, deleted, or inserted.
 type DiffSegment struct {
 	Op   DiffOp `json:"op"`
 	Text string `json:"text"`
 }
 
-// DiffWords is the difference of two texts by words: no word is cut. White space
-// between words counts as one space.
+// DiffWords compares two texts word by word. Any run of whitespace counts as one space.
 func DiffWords(before, after string) []DiffSegment {
 	d := diffmatchpatch.New()
 	d.DiffTimeout = 0 // a result must not depend on the clock
-	// go-diff compares lines as a whole: each token gets its own line.
+	// go-diff compares whole lines, so put each token on its own line.
 	lines := func(tokens []string) string { return strings.Join(append(tokens, ""), "\n") }
 	olds, news := tokens(OneLine(before)), tokens(OneLine(after))
 	if start, end := common(olds, news); len(olds)+len(news)-2*(start+end) > mostTokens {
@@ -51,11 +50,10 @@ func DiffWords(before, after string) []DiffSegment {
 	return out
 }
 
-// mostTokens is the most words and signs that are compared one by one. The time grows with
-// the square of their number: a text of 1 MB that was replaced takes many minutes.
+// mostTokens limits the tokens that are compared one by one, because that takes quadratic time.
 const mostTokens = 8000
 
-// common is how many tokens two texts share at their start, and at their end.
+// common returns the lengths of the common prefix and suffix.
 func common(a, b []string) (start, end int) {
 	for start < min(len(a), len(b)) && a[start] == b[start] {
 		start++
@@ -66,7 +64,7 @@ func common(a, b []string) (start, end int) {
 	return start, end
 }
 
-// replaced is the difference of two texts if all between their common start and end is new.
+// replaced returns a diff that replaces everything between the common prefix and suffix.
 func replaced(a, b []string, start, end int) []DiffSegment {
 	return slices.DeleteFunc([]DiffSegment{
 		{DiffEqual, strings.Join(a[:start], "")},
@@ -76,7 +74,7 @@ func replaced(a, b []string, start, end int) []DiffSegment {
 	}, func(s DiffSegment) bool { return s.Text == "" })
 }
 
-// tokens cuts a text into words, and single characters that are no letters.
+// tokens splits text into words and single non-word characters.
 func tokens(text string) []string {
 	inWord := func(r rune) bool {
 		return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("_'’", r)

@@ -11,7 +11,7 @@ import (
 	"syscall"
 )
 
-// Errors of files that are never read.
+// Errors for files that atelier refuses to read.
 var (
 	ErrLink       = errors.New("it is a symbolic link")
 	ErrNotRegular = errors.New("it is not a regular file")
@@ -29,7 +29,7 @@ func (e *TooLarge) Error() string {
 	return fmt.Sprintf("its size (%d bytes) exceeds the limit of %d bytes", e.Size, e.Limit)
 }
 
-// StatFile is the state of a regular file with at most limit bytes.
+// StatFile returns the file info. It fails unless the file is regular and has at most limit bytes.
 func StatFile(fsys fs.FS, name string, limit int64) (fs.FileInfo, error) {
 	info, err := fs.Lstat(fsys, name)
 	if err == nil {
@@ -49,7 +49,7 @@ func OpenFile(fsys fs.FS, name string, limit int64) (fs.File, error) {
 	return fsys.Open(name)
 }
 
-// ReadFile is the content of a regular file with at most limit bytes.
+// ReadFile returns the content of a regular file with at most limit bytes.
 func ReadFile(fsys fs.FS, name string, limit int64) ([]byte, error) {
 	if _, err := StatFile(fsys, name, limit); err != nil {
 		return nil, err
@@ -73,8 +73,8 @@ func readable(info fs.FileInfo) error {
 	return nil
 }
 
-// ReadNamed is the content of a file that the command line names. It may be a pipe, as
-// in “--baseline <(command)”.
+// ReadNamed reads a file given on the command line. It may be a pipe, as in “--baseline
+// <(command)”.
 func ReadNamed(name string) ([]byte, error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -84,7 +84,7 @@ func ReadNamed(name string) ([]byte, error) {
 	return readAll(file, name)
 }
 
-// readAll is the content of a file up to [LargestFile].
+// readAll returns the content of a file up to [LargestFile].
 func readAll(file fs.File, name string) ([]byte, error) {
 	size := int64(0)
 	if info, err := file.Stat(); err == nil {
@@ -99,11 +99,10 @@ func readAll(file fs.File, name string) ([]byte, error) {
 	return content, err
 }
 
-// rootFS is the file system that [RootFS] gives.
 type rootFS struct{ root *os.Root }
 
-// RootFS is a folder as a file system that opens regular files and folders only. It never
-// follows a symbolic link, and doesn't wait for a pipe.
+// RootFS returns a file system that opens only regular files and folders. It never follows a
+// symbolic link or blocks on a pipe.
 func RootFS(root *os.Root) fs.FS { return rootFS{root} }
 
 // Open implements [fs.FS]. If somebody saves the file at that moment, it opens the new one.
@@ -119,11 +118,9 @@ func (t rootFS) Open(name string) (fs.File, error) {
 	return file, err
 }
 
-// errReplaced says that another file took the place of the one that was opened.
 var errReplaced = errors.New("it was replaced while atelier was opening it")
 
-// open opens a file without waiting for it, because a pipe may have taken its place, and
-// then checks what it has opened.
+// open opens a file without blocking, because it may be a pipe, and then checks its type.
 func (t rootFS) open(name string) (fs.File, error) {
 	fail := func(err error) (fs.File, error) { return nil, &fs.PathError{Op: "open", Path: name, Err: err} }
 	if !fs.ValidPath(name) {
@@ -146,7 +143,7 @@ func (t rootFS) open(name string) (fs.File, error) {
 	return file, nil
 }
 
-// direct is an error if an open file was reached through a symbolic link.
+// direct returns an error if an open file was reached through a symbolic link.
 func (t rootFS) direct(name string, opened fs.FileInfo) error {
 	info, err := t.root.Lstat(name)
 	if err != nil {

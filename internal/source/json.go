@@ -7,8 +7,7 @@ import (
 	"strings"
 )
 
-// InvalidJSON is the offset at which a text ends to be JSON, and why; nil where it
-// is some. A decoder that reads value by value gives places within the value.
+// InvalidJSON returns the first syntax error in text and its offset, or nil if text is valid.
 func InvalidJSON(text string) (at int, err error) {
 	var whole json.RawMessage
 	err = json.Unmarshal([]byte(text), &whole)

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Words are the words of a text in lower case, without the signs around them.
+// Words returns the words of a text in lowercase, without surrounding punctuation.
 func Words(text string) []string {
 	words := strings.Fields(strings.ToLower(text))
 	for i, word := range words {
@@ -31,12 +31,12 @@ func NewBag(text string) Bag {
 	return b
 }
 
-// Bags are the words of each thing in a list.
+// Bags returns a bag for each item in a list.
 func Bags[T any](things []T, text func(T) string) []Bag {
 	return Map(things, func(thing T) Bag { return NewBag(text(thing)) })
 }
 
-// Likeness is the share of words that two texts have in common, from 0 to 1.
+// Likeness returns the share of words that two texts have in common, from 0 to 1.
 func (b Bag) Likeness(other Bag) float64 {
 	if b.size+other.size == 0 {
 		return 0
@@ -48,19 +48,18 @@ func (b Bag) Likeness(other Bag) float64 {
 	return 2 * float64(common) / float64(b.size+other.size)
 }
 
-// A Pair is the places of two things, each in its own list.
+// A Pair contains the indexes of two matching items.
 type Pair struct {
 	Before, After int
 	likeness      float64
 }
 
-// mostPairs is the most pairs that [MatchSimilar] compares. Two lists with 4,000 things each
-// have 16 million.
+// mostPairs limits the comparisons in [MatchSimilar], which would otherwise be quadratic.
 const mostPairs = 1 << 16
 
-// MatchSimilar pairs the things of two lists with n and m things. The pair with the highest
-// likeness comes first, and each thing is in one pair at most. Pairs below the least
-// likeness don't match. In long lists, it only compares things at about the same place.
+// MatchSimilar pairs the items of two lists of length n and m, best matches first. Each item is
+// used at most once, and pairs that score below least are dropped. In long lists, only items at
+// similar positions are compared.
 func MatchSimilar(n, m int, least float64, likeness func(before, after int) float64) []Pair {
 	var pairs []Pair
 	for i := range n {
@@ -82,7 +81,7 @@ func MatchSimilar(n, m int, least float64, likeness func(before, after int) floa
 	})
 }
 
-// candidates is the range in a list of m things with which the thing i of n is compared.
+// candidates returns the range of the second list to compare with item i of the first.
 func candidates(i, n, m int) (from, to int) {
 	if n*m <= mostPairs {
 		return 0, m

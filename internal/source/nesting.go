@@ -6,9 +6,8 @@ import "strings"
 // that depth: a few kilobytes of brackets would keep it busy for minutes.
 const DeepestYAML = 100
 
-// YAMLTooDeep is the offset at which a text would nest deeper than [DeepestYAML]
-// as YAML, or -1. It counts brackets, braces and list marks without regard to
-// quotes, so it may take odd text for deep and never deep text for flat.
+// YAMLTooDeep returns the offset at which text nests deeper than [DeepestYAML], or -1. It ignores
+// quoting, so it may overestimate the depth.
 func YAMLTooDeep(text string) int {
 	depth, start := 0, 0
 	for line := range strings.Lines(text) {

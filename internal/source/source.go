@@ -21,22 +21,21 @@ import (
 // BOM is the UTF-8 byte-order mark, which is ordinary input at the start of a file.
 const BOM = "\uFEFF"
 
-// A Span is a half-open range of byte offsets into the normalised text of a file.
+// A Span is a half-open range of byte offsets into the normalized text of a file.
 type Span struct {
 	Start, End int
 }
 
-// Len is the number of bytes the span covers.
+// Len returns the number of bytes the span covers.
 func (s Span) Len() int { return s.End - s.Start }
 
-// Contains reports whether offset lies within the span.
+// Contains reports whether offset is within the span.
 func (s Span) Contains(offset int) bool { return s.Start <= offset && offset < s.End }
 
-// Encloses reports whether other lies wholly within the span.
+// Encloses reports whether other is entirely within the span.
 func (s Span) Encloses(other Span) bool { return s.Start <= other.Start && other.End <= s.End }
 
-// A Position is a place for people: line and column count from 1, the column
-// in Unicode code points.
+// A Position is a 1-based line and column. Columns count Unicode code points.
 type Position struct {
 	Line, Column int
 }
@@ -45,23 +44,22 @@ type Position struct {
 type File struct {
 	// Path is slash-separated and relative to the corpus root.
 	Path string
-	// Text is the normalised text: no byte-order mark, LF line ends. It is empty after
+	// Text is the normalized text: no byte-order mark, LF line ends. It is empty after
 	// [File.Forget], but the methods still work.
 	Text string
-	// LineEnd is what ends the first line of the file on disk, so that what is
-	// written back can keep it: "\n", "\r\n" or "\r".
+	// LineEnd is the first line ending on disk ("\n", "\r\n", or "\r"), so edits can match it.
 	LineEnd  string
 	content  string // the bytes on disk; Text is a part of them unless they have a CR
 	lines    []int  // offset of the start of each line in Text
 	original []int  // offset of the start of each line on disk; nil if the file has no CR
 	runes    []int  // number of code points before each step-th byte, for long lines
-	again    *again // nil while the text is here
+	again    *again // nil while the text is in memory
 }
 
-// step is the number of bytes in which code points are counted one by one.
+// step is the distance in bytes between the entries of File.runes.
 const step = 256
 
-// NewFile normalises content and indexes its lines. It accepts any bytes; use
+// NewFile normalizes content and indexes its lines. It accepts any bytes; use
 // [Invalid] first to learn whether they are text at all.
 func NewFile(name string, content []byte) *File {
 	f := &File{Path: path.Clean(name), content: string(content), LineEnd: "\n"}
@@ -91,8 +89,7 @@ func (f *File) normalize() {
 	f.Text = strings.ReplaceAll(strings.ReplaceAll(f.Text, "\r\n", "\n"), "\r", "\n")
 }
 
-// Invalid returns the offset of the first byte of content that cannot be text
-// (a NUL, or bytes that are not UTF-8), and -1 where all of it can.
+// Invalid returns the offset of the first NUL or invalid UTF-8 byte, or -1.
 func Invalid(content []byte) int {
 	nul := bytes.IndexByte(content, 0)
 	if utf8.Valid(content) {
@@ -111,7 +108,7 @@ func Invalid(content []byte) int {
 	return -1
 }
 
-// line is the index, from 0, of the line that holds offset.
+// line returns the 0-based index of the line that contains offset.
 func (f *File) line(offset int) int {
 	next, _ := slices.BinarySearch(f.lines, offset+1)
 	return next - 1
@@ -119,8 +116,7 @@ func (f *File) line(offset int) int {
 
 func (f *File) clamp(offset int) int { return max(0, min(offset, len(f.Text))) }
 
-// Position is the line and column of a byte offset. Offsets outside of the
-// text give its nearest end.
+// Position returns the line and column of a byte offset, which is clamped to the text.
 func (f *File) Position(offset int) Position {
 	f = f.whole()
 	offset = f.clamp(offset)
@@ -132,7 +128,7 @@ func (f *File) Position(offset int) Position {
 	return Position{Line: n + 1, Column: f.runesBefore(offset) - f.runesBefore(start) + 1}
 }
 
-// runesBefore is the number of code points that start before an offset.
+// runesBefore returns the number of code points that start before an offset.
 func (f *File) runesBefore(offset int) int {
 	return f.runes[offset/step] + runeStarts(f.Text[offset-offset%step:offset])
 }
@@ -147,8 +143,7 @@ func runeStarts(text string) int {
 	return n
 }
 
-// countRunes prepares the columns of long lines: without it, each finding on a line
-// would count from its start.
+// countRunes indexes files with long lines, so that computing a column stays cheap.
 func (f *File) countRunes() {
 	long := false
 	for i := range f.lines {
@@ -163,16 +158,16 @@ func (f *File) countRunes() {
 	}
 }
 
-// Line is the number, from 1, of the line that holds offset.
+// Line returns the 1-based number of the line that contains offset.
 func (f *File) Line(offset int) int {
 	f = f.whole()
 	return f.line(f.clamp(offset)) + 1
 }
 
-// Lines is the number of lines; an empty file has one.
+// Lines returns the number of lines; an empty file has one.
 func (f *File) Lines() int { return len(f.whole().lines) }
 
-// LineSpan is the text of a line, counted from 1, without its line end.
+// LineSpan returns the span of a 1-based line, without its line ending.
 func (f *File) LineSpan(line int) Span {
 	f = f.whole()
 	if line < 1 || line > len(f.lines) {
@@ -185,7 +180,7 @@ func (f *File) LineSpan(line int) Span {
 	return Span{start, end}
 }
 
-// Original is the offset on disk of an offset into the normalised text.
+// Original returns the offset on disk of an offset into the normalized text.
 func (f *File) Original(offset int) int {
 	f = f.whole()
 	offset = f.clamp(offset)
@@ -196,24 +191,23 @@ func (f *File) Original(offset int) int {
 	return f.original[n] + offset - f.lines[n]
 }
 
-// Content is a copy of the bytes that the file was made from. Only edits of
-// these bytes may use the offsets of [File.Original]: the file on disk may have
-// changed since it was read.
+// Content returns a copy of the bytes that were read. Apply the offsets from [File.Original] only
+// to these bytes, because the file on disk may have changed.
 func (f *File) Content() []byte { return []byte(f.whole().content) }
 
-// Has reports whether content is that of the file.
+// Has reports whether the file has exactly this content.
 func (f *File) Has(content []byte) bool { return f.whole().content == string(content) }
 
-// Slice is the normalised text under a span.
+// Slice returns the normalized text of a span.
 func (f *File) Slice(s Span) string {
 	f = f.whole()
 	return f.Text[f.clamp(s.Start):max(f.clamp(s.Start), f.clamp(s.End))]
 }
 
-// An Excerpt is the line a finding is in, and the part of it to underline.
+// An Excerpt is the line of a finding and the part to underline.
 type Excerpt struct {
-	Line int    // number, from 1
-	Text string // the line without its end
+	Line int    // 1-based
+	Text string // without the line ending
 	// Start and End bound the part to underline, in bytes of Text. A span
 	// over several lines is underlined to the end of the first.
 	Start, End int
@@ -229,18 +223,17 @@ func (f *File) Excerpt(s Span) Excerpt {
 	return Excerpt{Line: number, Text: f.Slice(line), Start: start - line.Start, End: end - line.Start}
 }
 
-// Says reports whether people can read something in a text: a letter or a digit.
-// Some characters, such as a zero-width space, are there and nobody sees them.
+// Says reports whether text contains a visible letter or digit.
 func Says(text string) bool {
 	return strings.ContainsFunc(text, func(r rune) bool {
 		return (unicode.IsLetter(r) || unicode.IsDigit(r)) && !unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r)
 	})
 }
 
-// Size is the length of the normalised text.
+// Size returns the length of the normalized text.
 func (f *File) Size() int { return len(f.whole().Text) }
 
-// From is the normalised text from an offset on.
+// From returns the normalized text from offset to the end.
 func (f *File) From(offset int) string {
 	f = f.whole()
 	return f.Text[f.clamp(offset):]

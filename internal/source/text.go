@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// OneLine is a text with single spaces, however it is wrapped and indented.
+// OneLine trims text and collapses each run of whitespace into one space.
 func OneLine(text string) string {
-	space := true // the previous character is one
+	space := true // the previous character was a space
 	for _, r := range text {
 		if r == ' ' && space || r < ' ' || r >= utf8.RuneSelf && unicode.IsSpace(r) {
 			space = true
@@ -23,7 +23,7 @@ func OneLine(text string) string {
 	return strings.Join(strings.Fields(text), " ")
 }
 
-// Count is a number with its noun: "1 item", "12 items".
+// Count returns a number with its noun: "1 item", "12 items".
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun

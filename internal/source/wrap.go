@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// LineWidth is the width in columns of a terminal that nobody has resized. Text for people fits into it.
+// LineWidth is the default width of a terminal, in columns.
 const LineWidth = 80
 
 // Wrap breaks a line between words. The first part starts at a column, and the
