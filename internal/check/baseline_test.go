@@ -8,8 +8,8 @@ import (
 
 const entryA, entryB = `  {"rule":"a/b","path":"x.md","fingerprint":"aa","message":"m"}`, `  {"rule":"a/b","path":"y.md","fingerprint":"bb","message":"m"}`
 
-// TestBaselineForms holds what is read as a baseline: what is written, and what a
-// merge, an editor or a checkout makes of that.
+// TestBaselineForms reads baselines as written, and as changed by a merge, an editor, or a
+// checkout.
 func TestBaselineForms(t *testing.T) {
 	for name, text := range map[string]string{
 		"as written":                  "{\"schema\": 1, \"findings\": [\n" + entryA + ",\n" + entryB + "\n]}\n",
@@ -28,7 +28,7 @@ func TestBaselineForms(t *testing.T) {
 	}
 }
 
-// TestBaselineFaults checks that an invalid baseline is reported with its line and a remedy.
+// TestBaselineFaults checks that the error for an invalid baseline has a line number and a remedy.
 func TestBaselineFaults(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                                  "b.json:1: invalid baseline: unexpected end of file; to create a new one, run atelier baseline write",
@@ -45,7 +45,7 @@ func TestBaselineFaults(t *testing.T) {
 	}
 }
 
-// TestPrune checks that an entry from both sides of a merge is kept only once.
+// TestPrune checks that an entry duplicated by a merge is kept once.
 func TestPrune(t *testing.T) {
 	b, err := ReadBaseline("b.json", []byte("{\"schema\": 1, \"findings\": [\n"+entryA+",\n"+entryA+",\n"+entryB+"\n]}\n"))
 	if err != nil {
@@ -57,7 +57,7 @@ func TestPrune(t *testing.T) {
 	}
 }
 
-// TestStalePlaces holds that each stale entry is shown where its fingerprint is, and
+// TestStalePlaces checks that each stale entry is shown where its fingerprint is, and
 // that many entries are found in one pass.
 func TestStalePlaces(t *testing.T) {
 	var text strings.Builder

@@ -14,9 +14,8 @@ import (
 	"atelier/internal/corpus"
 )
 
-// TestFixOldFile fixes a file that is older than another document by more than a
-// loader needs to recognize it unread. The test has to wait: nobody can set the
-// time of change that the loader compares.
+// TestFixOldFile fixes a file that is old enough for the loader to trust its cache. The test has to
+// wait, because a file's ctime can't be set.
 func TestFixOldFile(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

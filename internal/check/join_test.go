@@ -7,8 +7,7 @@ import (
 	"atelier/internal/source"
 )
 
-// Findings of one group are shown as one, at the place in the file with the definition.
-// Findings in the baseline are left out.
+// A group is shown as one finding in the file with the definition. Accepted findings stay separate.
 func TestJoined(t *testing.T) {
 	a, b := source.NewFile("a.md", []byte("old old old")), source.NewFile("b.md", []byte("new old"))
 	found := func(file *source.File, at int, group string, safe bool) *diag.Diagnostic {

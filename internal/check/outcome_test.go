@@ -10,8 +10,8 @@ import (
 	"atelier/internal/diag"
 )
 
-// TestOnlyReportedFindingsWithhold holds that a finding that nobody is shown hides no
-// other one, and that a baseline can be made of all of them.
+// TestOnlyReportedFindingsWithhold checks that hidden findings don't withhold others, and that a
+// baseline can include them all.
 func TestOnlyReportedFindingsWithhold(t *testing.T) {
 	rule := func(name string, tier diag.Tier) *Rule {
 		return &Rule{Name: name, Severity: diag.Error, Tier: tier, Run: func(p *Pass) {

@@ -87,8 +87,7 @@ func TestWithhold(t *testing.T) {
 	}
 }
 
-// TestPartOfBlock holds that nobody is offered to rewrite a block while the source of some of
-// its rows has an error.
+// TestPartOfBlock checks that a block has no fix while one of its sources has an error.
 func TestPartOfBlock(t *testing.T) {
 	c, err := corpus.Load(context.Background(), fstest.MapFS{"domains/a/first-principles.md": {Data: []byte(withheldText)}}, config.Default())
 	if err != nil {
@@ -107,7 +106,7 @@ func TestPartOfBlock(t *testing.T) {
 	}
 }
 
-// TestWithholdMany holds that withholding takes a time in proportion to the findings.
+// TestWithholdMany checks that withholding takes linear time.
 func TestWithholdMany(t *testing.T) {
 	text := "# A\n\n" + strings.Repeat("| A |\n|---|\n| b |\n\n", 200)
 	c, err := corpus.Load(context.Background(), fstest.MapFS{"domains/a/first-principles.md": {Data: []byte(text)}}, config.Default())

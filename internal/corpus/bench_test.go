@@ -13,8 +13,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// BenchmarkGoldmark is goldmark alone over the generated corpus, with the same
-// extensions: what everything else is compared with.
+// BenchmarkGoldmark measures goldmark alone with the same extensions, as a reference.
 func BenchmarkGoldmark(b *testing.B) {
 	docs := corpustest.Generate(corpustest.Size)
 	b.SetBytes(corpustest.Bytes(docs))

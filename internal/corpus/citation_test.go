@@ -44,8 +44,7 @@ func loadSample(t *testing.T) *Corpus {
 	return c
 }
 
-// A heading of the form of a definition is one in first-principles.md only, and
-// prose in a table may speak of P99.
+// Only headings in first-principles.md define principles, and prose in a table may mention P99.
 func TestRolesOfPrincipleMentions(t *testing.T) {
 	c := loadSample(t)
 	var got []string

@@ -10,8 +10,7 @@ import (
 	"atelier/internal/corpustest"
 )
 
-// TestCitesAndCrossings tells the references that rules judge from those that
-// are shown only, and finds those that lead into another domain.
+// TestCitesAndCrossings checks which references are validated and which cross into another domain.
 func TestCitesAndCrossings(t *testing.T) {
 	c, err := Load(context.Background(), corpustest.FS(map[string]string{
 		"domains/a/first-principles.md": "# A\n\n### P1. One\n\nText.\n",

@@ -9,8 +9,7 @@ import (
 	"atelier/internal/corpustest"
 )
 
-// TestHostileText holds the linking of a document to one pass over it: of a unit
-// repeated without end, four times as much takes about four times as long.
+// TestHostileText checks that linking takes linear time on repetitive input.
 func TestHostileText(t *testing.T) {
 	for _, test := range []struct{ name, start, unit, end string }{
 		{"principles of a violation", "| Violation | Principle |\n|---|---|\n| x | ", "(P1), ", " |\n"},

@@ -20,7 +20,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// problems are the findings of reading a tree, one a line.
+// problems returns the findings from reading a tree, one per line.
 func problems(t *testing.T, fsys fs.FS) []string {
 	t.Helper()
 	c, err := Load(context.Background(), fsys, config.Default())
@@ -119,7 +119,7 @@ func TestHugeFiles(t *testing.T) {
 	}
 }
 
-// fullFS says that each of its files has the most bytes that a document may have.
+// fullFS reports the maximum document size for every file.
 type fullFS struct{ fstest.MapFS }
 
 type fullFile struct{ fs.DirEntry }
@@ -143,7 +143,7 @@ func (f fullFS) ReadDir(name string) ([]fs.DirEntry, error) {
 	return entries, err
 }
 
-// TestFullCorpus holds that the documents of a corpus have at most 1 GiB together, and
+// TestFullCorpus checks that the documents of a corpus have at most 1 GiB together, and
 // that each one that is not read is an error.
 func TestFullCorpus(t *testing.T) {
 	tree := fstest.MapFS{}

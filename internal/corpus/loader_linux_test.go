@@ -27,8 +27,8 @@ func (r *readsFS) ReadFile(name string) ([]byte, error) {
 	return fs.ReadFile(r.MapFS, name)
 }
 
-// TestLoaderReads checks that a loader rereads only files that may have changed: those with a
-// new version, and those modified when they were last read.
+// TestLoaderReads checks that a loader only rereads files with a new version or a very recent
+// timestamp.
 func TestLoaderReads(t *testing.T) {
 	const a, b, c = "domains/a/first-principles.md", "domains/a/b.md", "domains/a/c.md"
 	fsys := fstest.MapFS{}
@@ -37,7 +37,7 @@ func TestLoaderReads(t *testing.T) {
 	}
 	write(a, "# A\n", 1, 100)
 	write(b, "# B\n", 2, 101)
-	fsys[c] = &fstest.MapFile{Data: []byte("# C\n")} // of a file system that tells nothing
+	fsys[c] = &fstest.MapFile{Data: []byte("# C\n")} // a file system without versions
 	var loader Loader
 	for _, step := range []struct {
 		name   string

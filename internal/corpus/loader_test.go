@@ -9,8 +9,7 @@ import (
 	"atelier/internal/corpustest"
 )
 
-// TestLoader holds that a load with documents parsed before gives the same
-// model as one that parses all, also after one file changed.
+// TestLoader checks that cached and fresh loads produce the same model, even after a change.
 func TestLoader(t *testing.T) {
 	docs := corpustest.Generate(40)
 	var loader Loader

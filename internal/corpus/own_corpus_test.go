@@ -84,7 +84,7 @@ func TestShortTexts(t *testing.T) {
 	}
 }
 
-// readAloud is a text in which each code span is one word.
+// readAloud replaces each code span with one word.
 func readAloud(p *parse.Prose) string {
 	var b strings.Builder
 	at := 0
@@ -136,7 +136,7 @@ func TestOfficialAddresses(t *testing.T) {
 // starts with one of its addresses, in which $1 is the number.
 var numbered = []struct {
 	name      *regexp.Regexp
-	documents string // the folder whose documents name it so
+	documents string // the folder whose documents use this name
 	addresses []string
 }{
 	{regexp.MustCompile(`\bRFC (\d+)\b`), "", []string{"https://www.rfc-editor.org/rfc/rfc$1"}},

@@ -97,7 +97,7 @@ func TestNearestAntiPattern(t *testing.T) {
 		"old-hasty-writes": "old-hasty-write", // one letter
 		"old-hasty-wrtie":  "old-hasty-write", // two
 		"old-hasty-reader": "",                // more
-		"old-slow-c":       "",                // near to two: found, but neither is meant
+		"old-slow-c":       "",                // equally close to two ids, so no suggestion
 		"old-slow-bb":      "old-slow-b",
 	} {
 		got, found := c.nearestAntiPattern(slug)

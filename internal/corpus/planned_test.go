@@ -7,8 +7,8 @@ import (
 	"atelier/internal/corpustest"
 )
 
-// TestRootIsNoPlannedDomain holds that the folder of all documents is there, even
-// where the manifest plans a document that would make a domain of it.
+// TestRootIsNoPlannedDomain checks that the root resolves even if the manifest plans a domain
+// there.
 func TestRootIsNoPlannedDomain(t *testing.T) {
 	cfg := config.Default()
 	cfg.Collections = []string{"**/*.md"}

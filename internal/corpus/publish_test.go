@@ -2,7 +2,7 @@ package corpus
 
 import "testing"
 
-// TestInert holds which drawings could run a script when somebody opens them.
+// TestInert checks which drawings could run a script when somebody opens them.
 func TestInert(t *testing.T) {
 	svg := func(inner string) string {
 		return `<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink">` + inner + `</svg>`

@@ -42,8 +42,7 @@ func loadRegisters(t *testing.T, text string) *Corpus {
 	return c
 }
 
-// The result for an id or a range: its status, its entries, what is missing, and what was
-// meant.
+// Check the status, entries, missing ids, and suggestion for ids and ranges.
 func TestResolveIDs(t *testing.T) {
 	for text, want := range map[string]string{
 		"D-007":             "resolved [D-007] []",
@@ -82,7 +81,7 @@ func TestResolveIDs(t *testing.T) {
 	}
 }
 
-// A range is a use of each of its ids, and a register's own row is none.
+// A range uses each of its ids. A register's own row doesn't count as a use.
 func TestUsesOfIDs(t *testing.T) {
 	c := loadRegisters(t, "# Topic\n\nSee ATELIER-97..101, ATELIER-99 and IDEATE-1..2.\n")
 	for id, want := range map[string]int{"ATELIER-97": 1, "ATELIER-99": 2, "ATELIER-101": 1, "IDEATE-2": 1, "D-007": 0} {
@@ -104,7 +103,7 @@ func TestUsesOfIDs(t *testing.T) {
 	}
 }
 
-// The ids of the front matter have their own list, with the places of the text.
+// Ids in the front matter are listed separately, with their locations.
 func TestRequirementsOfFrontMatter(t *testing.T) {
 	for _, text := range []string{
 		"---\nrequirements: [ATELIER-97, ATELIER-9]\n---\n# Topic\n",
@@ -132,7 +131,7 @@ func TestRequirementsOfFrontMatter(t *testing.T) {
 	}
 }
 
-// The notCitations setting also applies to ids.
+// The configured exceptions also apply to ids.
 func TestIDsThatAreNoCitations(t *testing.T) {
 	cfg, err := config.Parse("atelier.yaml", []byte("notCitations: [D-3]\n"), config.Known{})
 	if err != nil {

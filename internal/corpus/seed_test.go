@@ -91,8 +91,7 @@ func equal(t *testing.T, what string, got, want any) {
 	}
 }
 
-// TestSeedModel holds the model of the seed corpus against every field of its
-// expected.json.
+// TestSeedModel compares the model of the seed corpus with every field of its expected.json.
 func TestSeedModel(t *testing.T) {
 	c, want := loadSeed(t)
 	m := c.Model()

@@ -6,8 +6,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// TestSwallowedText checks that text directly below a table isn't read as a row. It defines no
-// document, decision, or anti-pattern, and its numbers need not be citations.
+// TestSwallowedText checks that text directly below a table isn't read as a row of any schema.
 func TestSwallowedText(t *testing.T) {
 	c := small(t, map[string]string{
 		"MANIFEST.md": placesManifest + "See `domains/other/x.md`.\n\n" +

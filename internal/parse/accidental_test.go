@@ -12,7 +12,7 @@ func TestAccidentalLists(t *testing.T) {
 	long := "The default for failures that pass by themselves is a retry with backoff"
 	for _, test := range []struct {
 		name, text string
-		want       []string // line of the mark and the mark
+		want       []string // the line number and the marker
 	}{
 		{"number in an open parenthesis", "- A shared subscription breaks the order\n  (consumer A sees message 3 before B sees message\n  1) and complicates the rest.\n", []string{"3 1)"}},
 		{"plus in open strong text", "- The default is **backoff + DLQ\n  + alert**: it waits.\n", []string{"2 +"}},

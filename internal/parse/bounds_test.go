@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// TestListsOverLines checks that a list which goes one deeper with every line is bounded like
-// one on a single line, whatever is between, and that wide lists are not.
+// TestListsOverLines checks that the depth limit applies across lines, but not to long, flat lists.
 func TestListsOverLines(t *testing.T) {
 	deeper := func(depth int, line func(indent string, i int) string) string {
 		var b strings.Builder

@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestBoxed holds that links in boxes are found at their places, and code is not read.
+// TestBoxed checks that links in boxes are found at their places, and code is not read.
 func TestBoxed(t *testing.T) {
 	text := "# A\n\n!!! note \"Title\"\n\n    See [one](one.md).\n\n    ```\n    [code](no.md)\n\n    [code](no.md)\n    ```\n\n" +
 		"    ??? tip\n\n        - [two](two.md)\n\n    [three][3]\n\n[four](four.md)\n\n    [code](no.md)\n\n[3]: three.md\n"

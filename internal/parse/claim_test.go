@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestCoverageClaims holds which sentences count the cores that are touched,
+// TestCoverageClaims checks which sentences count the cores that are touched,
 // and the places of what they say.
 func TestCoverageClaims(t *testing.T) {
 	for text, want := range map[string][]string{

@@ -6,8 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestComments checks which comments lack their end, and what follows others, by the text at
-// their places.
+// TestComments checks the spans of unclosed comments and of text after a comment.
 func TestComments(t *testing.T) {
 	for _, test := range []struct {
 		name, text string

@@ -25,8 +25,8 @@ func numbered(n int, format string) string {
 	return b.String()
 }
 
-// TestTooCostly holds what is refused because goldmark would take too long for it, and
-// where, and that large documents which people write are not.
+// TestTooCostly checks that expensive input is rejected at the right location, but realistic input
+// isn't.
 func TestTooCostly(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
 		"emphasis":            {strings.Repeat("a**bc* c* ", 6000), "emphasis markers"},
@@ -64,7 +64,7 @@ func TestTooCostly(t *testing.T) {
 	}
 }
 
-// TestProseIsCheap holds that no document of this repository or of the seed corpus
+// TestProseIsCheap checks that no document of this repository or of the seed corpus
 // comes near the bound.
 func TestProseIsCheap(t *testing.T) {
 	documents := 0
@@ -97,7 +97,7 @@ func TestProseIsCheap(t *testing.T) {
 	}
 }
 
-// TestDefinitionBatches holds that definitions read the same, however many a
+// TestDefinitionBatches checks that definitions read the same, however many a
 // paragraph has.
 func TestDefinitionBatches(t *testing.T) {
 	plain := parser.NewParser(
@@ -124,7 +124,7 @@ func TestDefinitionBatches(t *testing.T) {
 	}
 }
 
-// shape is the nodes of a tree with their places and what definitions say.
+// shape describes the nodes of a tree, with their locations and definitions.
 func shape(root ast.Node, src []byte) []string {
 	var out []string
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {

@@ -13,8 +13,7 @@ import (
 	"atelier/internal/source"
 )
 
-// documents are the Markdown files of this repository and, where it is there,
-// of the seed corpus beside it.
+// documents returns the Markdown files of this repository and, if present, of the seed corpus.
 func documents(t testing.TB) map[string][]byte {
 	t.Helper()
 	out := map[string][]byte{}
@@ -36,8 +35,7 @@ func documents(t testing.TB) map[string][]byte {
 	return out
 }
 
-// joined converts source text to joined prose. It removes quote markers, indentation, and the
-// delimiters of code and emphasis, and joins lines as code spans or prose require.
+// joined converts source text to prose by joining lines and removing markup.
 func joined(text string, code bool) string {
 	var b strings.Builder
 	for i, line := range strings.Split(text, "\n") {
@@ -62,8 +60,7 @@ func joined(text string, code bool) string {
 	return b.String()
 }
 
-// TestSpans holds, for every node of every document, that the text at its span
-// is what the node claims.
+// TestSpans checks that the span of every node covers its text.
 func TestSpans(t *testing.T) {
 	checked := 0
 	for name, content := range documents(t) {
@@ -142,8 +139,7 @@ func TestSpans(t *testing.T) {
 	}
 }
 
-// fragments are what Markdown and the corpus format are made of, to be put
-// together in any order.
+// fragments are pieces of Markdown and corpus syntax to combine in any order.
 var fragments = []string{
 	"# A\n", "### P1. One (P2, D-1)\n", "###P4. Two\n", "Title\n", "===\n", "---\n", "\n", "\n\n", "> ", "- ", "  - x\n", "1. ", "- [ ] t\n", "    ind\n", "\t",
 	"text P1 (One) and `domains/a/b-\nc` more.\n", "| a | b |\n", "|---|---|\n", "| 1 | `x|y` | z ||\n", "|a||\n", "```\n", "~~~ go\n",
@@ -153,9 +149,8 @@ var fragments = []string{
 	"7 of 8 core principles (C1, C2)", "Pattern 5 (T)", "v0.4 P2", "D-062..064",
 }
 
-// FuzzBytes holds that no input makes the parser panic, give a span outside of
-// the file, or lists that are out of order. The seeds are small: mutants of whole
-// documents take too long each.
+// FuzzBytes checks for panics, spans outside the file, and unsorted lists. The seeds are small,
+// because whole documents are too slow to mutate.
 func FuzzBytes(f *testing.F) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 2000 {

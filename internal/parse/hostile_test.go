@@ -7,8 +7,7 @@ import (
 	"atelier/internal/corpustest"
 )
 
-// TestHostileText holds the reading of a text to one pass: of a unit repeated
-// without end, four times as much takes about four times as long.
+// TestHostileText checks that parsing takes linear time on repetitive input.
 func TestHostileText(t *testing.T) {
 	const principle = "### P1. One\n\n"
 	for _, test := range []struct{ name, start, unit string }{

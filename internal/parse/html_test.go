@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestFates holds what becomes of the tags of a document.
+// TestFates checks what becomes of the tags of a document.
 func TestFates(t *testing.T) {
 	names := map[Fate]string{Plain: "plain", Shown: "shown", Unclosed: "unclosed", Removed: "removed", Unknown: "unknown"}
 	for text, want := range map[string]string{
@@ -40,12 +40,12 @@ func TestFates(t *testing.T) {
 	}
 }
 
-// deepTags are more tags in each other than are shown.
+// deepTags are nested beyond the depth limit.
 func deepTags() string {
 	return strings.Repeat("<b> shown, ", 50) + "<b> plain, " + strings.TrimSuffix(strings.Repeat("</b> shown, ", 50), ", ") + ", </b> plain"
 }
 
-// TestTitles holds which text names a page, and which anchors headings have.
+// TestTitles checks which text names a page, and which anchors headings have.
 func TestTitles(t *testing.T) {
 	for text, want := range map[string]string{
 		"---\ntitle: Iota\n---\n\n## Summary\n":                                      "Iota [summary]",
@@ -67,7 +67,7 @@ func TestTitles(t *testing.T) {
 	}
 }
 
-// TestHTMLTexts holds that no two words of HTML are joined, nor one parted.
+// TestHTMLTexts checks that HTML text keeps its word boundaries.
 func TestHTMLTexts(t *testing.T) {
 	d := Bytes("a.md", []byte("# T\n\n<table><tr><td>One</td><td>H<sub>2</sub>O &amp; more</td></tr></table>\n\n> <div>a\n> b</div><style>c {}</style>\n\n99%<br>3 days<br/>\nmore<ul><li>a</li><li>b</li></ul>\n"))
 	var got []string

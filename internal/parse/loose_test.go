@@ -96,8 +96,8 @@ func TestLooseLinks(t *testing.T) {
 	}
 }
 
-// TestLooseLinksLinear holds the scan to one pass. The texts are no documents: one
-// with so many open brackets is not parsed.
+// TestLooseLinksLinear checks that the scan takes linear time. It bypasses the parser, which would
+// reject so many open brackets.
 func TestLooseLinksLinear(t *testing.T) {
 	for _, unit := range []string{"[a ", "] ", "[a](", "[a][", "`x` [a", "x://[a][b "} {
 		corpustest.Linear(t, 25_000, func(size int) {

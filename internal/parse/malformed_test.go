@@ -70,7 +70,7 @@ func TestMalformedHeadings(t *testing.T) {
 	}
 }
 
-// A statement belongs to the heading above it also where that lacks its space.
+// A statement belongs to the heading above it, even if that heading lacks its space.
 func TestUnspacedHeadingOwnsItsStatement(t *testing.T) {
 	d := File(source.NewFile("first-principles.md", []byte(
 		"### P1. One\nDerives from `C1 Correctness`.\n\n###P2. Two\nDerives from `C2 Clarity`.\n\n#### More\nDerives from `C3 Simplicity`.\n\n## Trace\nDerives from `C4 Locality`.\n")))

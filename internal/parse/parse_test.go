@@ -264,7 +264,7 @@ func TestTables(t *testing.T) {
 	}
 }
 
-// TestNormalisedInput holds that a byte-order mark, CRLF and a missing final
+// TestNormalisedInput checks that a byte-order mark, CRLF and a missing final
 // newline change nothing but offsets on disk.
 func TestNormalisedInput(t *testing.T) {
 	const text = "# T\n\n> Derives from `domains/a/b-\n> c.md`. Applies P1 (X).\n\n| A | B |\n|---|---|\n| P1 | C1 |\n\n```go\ncode\n```\n\nLast P2"
@@ -299,7 +299,7 @@ func summary(d *Document) []string {
 	return out
 }
 
-// TestBounds holds that what would take goldmark minutes is a finding at once.
+// TestBounds checks that input that would take goldmark minutes is rejected immediately.
 func TestBounds(t *testing.T) {
 	for name, text := range map[string]string{
 		"quotes": strings.Repeat("> ", 50000), "lists": strings.Repeat("- ", 50000), "numbers": strings.Repeat("1. ", 50000),
@@ -334,8 +334,8 @@ func TestDerivedCores(t *testing.T) {
 	}
 }
 
-// TestBlockAt holds that the block at every offset is the one whose span holds
-// it, footnotes included, which goldmark moves to the end.
+// TestBlockAt checks the block at every offset, including footnotes, which goldmark moves to the
+// end.
 func TestBlockAt(t *testing.T) {
 	d := Bytes("a.md", []byte("# T\n\nOne[^1] two.\n\n[^1]: A note\n    that goes on.\n\n- a\n\n  b\n- > c\n\n| A | B |\n|---|---|\n| x | |\n| y | z |\n\nsetext\n===\n\n[l]: a.md\n\nlast"))
 	for offset := range len(d.File.Text) + 1 {

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestTrimmedCodeSpan holds that a code span which ends its block in a space, or
-// is nothing but spaces, is read without the space.
+// TestTrimmedCodeSpan checks that trailing spaces are trimmed from a code span at the end of a
+// block.
 func TestTrimmedCodeSpan(t *testing.T) {
 	for _, text := range []string{"see `P1 `", "`  `", "see `domains/a/b `", "| A |\n|---|\n| `  ` |", "# `P1 `"} {
 		d := Bytes("a.md", []byte(text+"\n"))
@@ -20,8 +20,7 @@ func TestTrimmedCodeSpan(t *testing.T) {
 	}
 }
 
-// TestNoBreakSpace holds that a no-break space reads as a space, but is none in an anchor, as
-// on GitHub.
+// TestNoBreakSpace checks that a no-break space is a space in prose but is dropped from anchors.
 func TestNoBreakSpace(t *testing.T) {
 	doc := Bytes("x.md", []byte("# One\u00a0Two&nbsp;Three Four\n\nSee `C1\u00a0Correctness`.\n"))
 	if doc.Title != "One Two Three Four" {

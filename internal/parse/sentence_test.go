@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestSentences holds where the sentences of a paragraph end, and that each
+// TestSentences checks where the sentences of a paragraph end, and that each
 // word belongs to one.
 func TestSentences(t *testing.T) {
 	for _, test := range []struct {

@@ -26,8 +26,8 @@ func TestDiffWords(t *testing.T) {
 	}
 }
 
-// TestSegmentsAreBothTexts holds that the segments of a difference give both
-// texts, and that no two neighbours are alike.
+// TestSegmentsAreBothTexts checks that a diff reproduces both texts, and that adjacent segments
+// differ.
 func TestSegmentsAreBothTexts(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	text := func() string {
@@ -59,7 +59,7 @@ func TestSegmentsAreBothTexts(t *testing.T) {
 	}
 }
 
-// TestWordsOfManyKinds holds the table of words beyond the surrogates.
+// TestWordsOfManyKinds uses so many words that their codes go past the surrogate range.
 func TestWordsOfManyKinds(t *testing.T) {
 	var b strings.Builder
 	for i := range 70000 {
@@ -94,8 +94,8 @@ func TestShortenDiff(t *testing.T) {
 	}
 }
 
-// TestLongTexts holds that a long text that was replaced is one change, between what is
-// the same: to look for single words would take minutes.
+// TestLongTexts checks that a long replacement is one change, because a word diff would take
+// minutes.
 func TestLongTexts(t *testing.T) {
 	var before, after strings.Builder
 	for i := range mostTokens {

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// TestReadFile holds which files are read: within a moment, whatever they are.
+// TestReadFile checks which files are read, and that none of them blocks.
 func TestReadFile(t *testing.T) {
 	dir := t.TempDir()
 	in := func(name string) string { return filepath.Join(dir, name) }
@@ -53,7 +53,7 @@ func TestReadFile(t *testing.T) {
 			if !errors.Is(err, want) && !(errors.As(want, &tooLarge) && errors.As(err, &tooLarge)) || err == nil && string(content) != "text" {
 				t.Errorf("%s: got %q and %v, want %v", name, content, err, want)
 			}
-			// A file that replaces another after it was looked at is not read either.
+			// A file that is swapped after the check isn't read either.
 			file, err := RootFS(root).Open(name)
 			if err == nil {
 				_ = file.Close()

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// TestCandidates holds that short lists are compared whole, and that the work for long
-// ones grows with their length.
+// TestCandidates checks that short lists are compared in full, and long lists in linear time.
 func TestCandidates(t *testing.T) {
 	for _, c := range []struct{ n, m int }{{1, 1}, {200, 300}, {5000, 5000}, {5000, 20}, {20, 500_000}, {500_000, 3}, {1, 0}} {
 		pairs := 0

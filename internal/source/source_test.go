@@ -22,8 +22,7 @@ func TestPositions(t *testing.T) {
 	}
 }
 
-// TestLongLine holds that the columns of a long line are those that counting from
-// its start gives.
+// TestLongLine compares the indexed columns of a long line with a simple count.
 func TestLongLine(t *testing.T) {
 	const before = "é\n"
 	line := strings.Repeat("a—é𝄞", step)
@@ -40,8 +39,8 @@ func TestLongLine(t *testing.T) {
 	}
 }
 
-// TestOriginal holds that a file returns the bytes that it was made from, and that
-// every byte of the normalised text leads back to the same byte on disk.
+// TestOriginal checks that a file keeps its bytes, and that every offset maps back to the one on
+// disk.
 func TestOriginal(t *testing.T) {
 	for _, content := range []string{
 		"", "a", "a\nb", "\ufeffa\r\nb\r\n", "a\r\nb\nc\r\n\r\nd", "\r\n\r\n", "a\rb\r\n", "\ufeff",
