@@ -35,14 +35,14 @@ func Write(dir string, fill func(Sink) error) error {
 	clean(dir)
 	s, err := newStage(dir)
 	if err != nil {
-		return fmt.Errorf("cannot write beside %s: %w; choose another folder with -o, or one below it", dir, err)
+		return fmt.Errorf("cannot create a temporary folder next to %s: %w; choose a subfolder or another folder with -o", dir, err)
 	}
 	defer s.remove()
 	if err := writeTo(s.path, fill); err != nil {
 		return fmt.Errorf("cannot write the site: %w; %s is unchanged; fix the problem, or choose another folder with -o", err, dir)
 	}
 	if err := swap(s.path, dir); err != nil {
-		return fmt.Errorf("cannot put the site in place: %w; %s is unchanged; choose a subfolder or another folder with -o", err, dir)
+		return fmt.Errorf("cannot replace the output folder: %w; %s is unchanged; choose a subfolder or another folder with -o", err, dir)
 	}
 	return nil
 }
