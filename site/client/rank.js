@@ -238,7 +238,10 @@
     var out = matchTerm(word, alone), parts = unique(partsOf(word));
     if (isCode(word)) return out;
     if (parts[0] !== word) together(parts).forEach((m, unit) => { add(out, unit, m.fit, m.score); });
-    otherWays(word).forEach((words) => { addOther(out, words); });
+    otherWays(word).forEach((words) => {
+      // The first half must be a whole word. Otherwise, a typo such as "backpresure" matches "backpre" and "sure".
+      if (words.join("") !== word || listOf(words[0])) addOther(out, words);
+    });
     return out;
   }
 
