@@ -1,38 +1,35 @@
 package rules
 
 import (
+	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
 	"atelier/internal/check"
 	"atelier/internal/corpus"
+	"atelier/internal/diag"
 	"atelier/internal/parse"
+	"atelier/internal/source"
 )
 
-// derivedDocuments are the derived documents of all domains, in domain order.
-func derivedDocuments(c *corpus.Corpus) []*corpus.Document {
-	var out []*corpus.Document
-	for _, domain := range c.Domains {
-		for _, d := range domain.Documents {
-			if d.Kind == corpus.KindDerived {
-				out = append(out, d)
-			}
+// eachHeader checks each derived document that has a derivation header.
+func eachHeader(rule func(*check.Pass, *corpus.Document)) func(*check.Pass) {
+	return eachDocument(func(p *check.Pass, d *corpus.Document) {
+		if d.Kind == corpus.KindDerived && hasHeader(d) {
+			rule(p, d)
 		}
-	}
-	return out
+	})
 }
 
-// derivationHeader is the header of a derived document, nil where it has none
-// or only a quote that happens to use the words of one.
-func derivationHeader(d *corpus.Document) *parse.Header {
+// hasHeader reports whether a document has a derivation header, and not just a quotation
+// with similar words.
+func hasHeader(d *corpus.Document) bool {
 	h := d.Header
-	if h == nil || h.Base == nil && headerBaseLink(d) == nil && len(h.Primary)+len(h.Also) == 0 {
-		return nil
-	}
-	return h
+	return h != nil && (h.Base != nil || headerBaseLink(d) != nil || len(h.Primary)+len(h.Also) > 0)
 }
 
-// headerBaseLink is the first-principles that a header names in another form
-// than as a path in a code span: as a link, or bare.
+// headerBaseLink returns a header's base if it is a link or a bare path instead of a code span.
 func headerBaseLink(d *corpus.Document) *corpus.Reference {
 	for _, ref := range d.References {
 		if ref.Role == corpus.InHeader && ref.Target != nil && ref.Target.Kind == corpus.KindFirstPrinciples &&
@@ -43,50 +40,8 @@ func headerBaseLink(d *corpus.Document) *corpus.Reference {
 	return nil
 }
 
-// An application is a principle that a derivation header says is applied.
-type application struct {
-	principle *corpus.Principle
-	mention   *parse.Mention
-	primary   bool
-}
-
-// eachApplication calls f with each principle that the header of a derived
-// document applies, and what the body below it uses.
-func eachApplication(p *check.Pass, f func(*corpus.Document, application, *bodyUse)) {
-	uses := check.Shared(p, usesInBodies)
-	for _, d := range derivedDocuments(p.Corpus) {
-		h := derivationHeader(d)
-		if h == nil {
-			continue
-		}
-		for _, a := range applications(d, h) {
-			f(d, a, uses[d])
-		}
-	}
-}
-
-// applications are the principles of a header, each once, the primary ones
-// first.
-func applications(d *corpus.Document, h *parse.Header) []application {
-	var out []application
-	seen := map[*corpus.Principle]bool{}
-	add := func(mentions []*parse.Mention, primary bool) {
-		for _, m := range mentions {
-			for _, p := range principlesAt(d, m) {
-				if !seen[p] {
-					seen[p] = true
-					out = append(out, application{principle: p, mention: m, primary: primary})
-				}
-			}
-		}
-	}
-	add(h.Primary, true)
-	add(h.Also, false)
-	return out
-}
-
-// principlesAt are the principles that a citation names: its own, and where it
-// ends a range ("P1–P4") those in between.
+// principlesAt returns the principle that a citation names. At the end of a range such as
+// "P1–P4", it also returns the principles in between.
 func principlesAt(d *corpus.Document, m *parse.Mention) []*corpus.Principle {
 	ref := d.Reference(m)
 	if ref == nil || ref.Principle == nil {
@@ -103,23 +58,23 @@ func principlesAt(d *corpus.Document, m *parse.Mention) []*corpus.Principle {
 	return append(out, ref.Principle)
 }
 
-// bodyUse is what the body of a derived document, all but its header, says of
-// principles.
+// A bodyUse has the principles that a derived document uses below its header.
 type bodyUse struct {
 	// first is the first citation of each principle by its number.
 	first map[*corpus.Principle]*corpus.Reference
-	// named are the principles cited by number, by title, or by a link to
-	// their heading; headed those that a heading cites.
+	// named are the principles that are cited by number, title, or link. headed are the
+	// principles that a heading cites.
 	named, headed map[*corpus.Principle]bool
 }
 
-// bodyUses are those of all derived documents.
 type bodyUses map[*corpus.Document]*bodyUse
 
 func usesInBodies(c *corpus.Corpus) bodyUses {
 	out := bodyUses{}
-	for _, d := range derivedDocuments(c) {
-		out[d] = usesInBody(d)
+	for _, d := range c.Documents {
+		if d.Kind == corpus.KindDerived {
+			out[d] = usesInBody(d)
+		}
 	}
 	return out
 }
@@ -144,7 +99,10 @@ func usesInBody(d *corpus.Document) *bodyUse {
 			use.name(p, ref)
 		}
 	}
-	if h := d.Header; h != nil && !slices.ContainsFunc(applications(d, h), func(a application) bool { return !use.named[a.principle] }) {
+	unused := func(m *parse.Mention) bool {
+		return slices.ContainsFunc(principlesAt(d, m), func(p *corpus.Principle) bool { return !use.named[p] })
+	}
+	if h := d.Header; h != nil && !slices.ContainsFunc(slices.Concat(h.Primary, h.Also), unused) {
 		return use
 	}
 	for _, ref := range d.References {
@@ -174,8 +132,7 @@ func (u *bodyUse) link(domain *corpus.Domain, ref *corpus.Reference) {
 	}
 }
 
-// titledPrinciple is the principle whose title a citation gives, nil where it
-// gives none or only one that comes near.
+// titledPrinciple returns the principle whose exact title follows a citation, or nil.
 func titledPrinciple(ref *corpus.Reference) *corpus.Principle {
 	if ref.Kind != corpus.ToPrinciple || ref.Mention.Kind != parse.PrincipleMention || ref.Domain == nil {
 		return nil
@@ -184,4 +141,75 @@ func titledPrinciple(ref *corpus.Reference) *corpus.Principle {
 		return ref.Domain.Principle(claim.Of)
 	}
 	return nil
+}
+
+func derivationUndeclaredPrinciple(p *check.Pass, d *corpus.Document) {
+	use, declared := check.Shared(p, usesInBodies)[d], declaredPrinciples(d)
+	for _, principle := range d.Domain.Principles {
+		if ref := use.first[principle]; ref != nil && !declared[principle] {
+			p.Report(diag.At(d.File, ref.Span, principle.Name()).
+				Say("the document applies %s, but its header doesn't name it", fullName(principle)).
+				Help("add %s to the header; if it is less important, put it after “with”", principle.ID()).
+				See(d.File, d.Header.Span, "the derivation header"))
+		}
+	}
+}
+
+// declaredPrinciples returns the principles that the header names outside parentheses.
+func declaredPrinciples(d *corpus.Document) map[*corpus.Principle]bool {
+	declared := map[*corpus.Principle]bool{}
+	for _, ref := range d.References {
+		if ref.Role != corpus.InHeader || ref.Mention == nil || ref.Mention.InParentheses() {
+			continue
+		}
+		for _, p := range principlesAt(d, ref.Mention) {
+			declared[p] = true
+		}
+	}
+	return declared
+}
+
+func derivationUnusedPrinciple(p *check.Pass, d *corpus.Document) {
+	done := maps.Clone(check.Shared(p, usesInBodies)[d].named)
+	for i, m := range slices.Concat(d.Header.Primary, d.Header.Also) {
+		for _, principle := range principlesAt(d, m) {
+			if !done[principle] {
+				done[principle] = true
+				p.Report(diag.At(d.File, m.Span, principle.Name()).About(d.Path).InfoIf(i >= len(d.Header.Primary)).
+					Say("the header lists %s, but the text never cites it", fullName(principle)).
+					Help("cite %s where the text applies it, or remove it from the header", principle.ID()).With(atPrinciple(principle)))
+			}
+		}
+	}
+}
+
+func derivationEmptySection(p *check.Pass, d *corpus.Document) {
+	for i, s := range d.Sections {
+		if d.Kind == corpus.KindDerived && len(s.Principles) > 0 && sectionIsEmpty(d, i) {
+			p.Report(diag.At(d.File, s.Span, s.Text).Say("the section “%s” has no text", s.Text).
+				Help("explain what %s means for this topic, or remove the heading", s.Principles[0].Text))
+		}
+	}
+}
+
+var htmlComment = regexp.MustCompile(`(?s)<!--.*?-->`)
+
+// sectionIsEmpty reports whether a section has no visible text and no subsections.
+func sectionIsEmpty(d *corpus.Document, i int) bool {
+	s := d.Sections[i]
+	end := s.Body.End
+	if i+1 < len(d.Sections) {
+		next := d.Sections[i+1]
+		if next.Level > s.Level {
+			return false
+		}
+		end = min(end, next.Body.Start)
+	}
+	last := d.File.Line(s.Span.End)
+	if s.Setext {
+		last++
+	}
+	start := min(d.File.LineSpan(last).End, end)
+	text := strings.TrimSpace(d.File.Slice(source.Span{Start: start, End: end}))
+	return text == "" || strings.HasPrefix(text, "<!--") && strings.TrimSpace(htmlComment.ReplaceAllString(text, "")) == ""
 }
