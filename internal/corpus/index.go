@@ -29,7 +29,7 @@ type AnnotatedSection struct {
 func (r *Reference) isCitation() bool { return !r.Generated && r.Role != Defines && !r.definesLabel }
 
 // index builds the inverse index. References are sorted by path and offset. Violations and
-// sections returns in the order of the manifest.
+// sections are in the order of the manifest.
 func (c *Corpus) index() *inverse {
 	v := &inverse{
 		principles: map[*Principle][]*Reference{}, cores: map[*Core][]*Reference{}, documents: map[*Document][]*Reference{},
