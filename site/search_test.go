@@ -344,3 +344,20 @@ func TestRenderSearch(t *testing.T) {
 		t.Error("a preview gives a script that is not there")
 	}
 }
+
+// TestTraceIsSearched checks that the reason in a trace row leads to its principle.
+func TestTraceIsSearched(t *testing.T) {
+	c, err := corpus.Load(t.Context(), archive(small), config.Default())
+	if err != nil {
+		t.Fatal(err)
+	}
+	prepared, err := Prepare(c, archive(small), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.ContainsFunc(prepared.builder.documentUnits(c.Domains[0].First), func(u *search.Unit) bool {
+		return u.Address == "p1.html" && strings.Contains(u.Body, "Agreement")
+	}) {
+		t.Error("the search doesn't find P1 by its reason")
+	}
+}

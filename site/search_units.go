@@ -117,8 +117,8 @@ func (b *unitBuilder) sections() {
 			u.Headings += " " + strings.TrimPrefix(sec.Text, sec.Title)
 		}
 		above = append(above, sec)
-		b.define(&u, sec)
 		b.bySection[sec] = b.add(u)
+		b.define(b.bySection[sec], sec)
 	}
 }
 
@@ -263,7 +263,7 @@ func (b *unitBuilder) text() {
 			continue
 		}
 		u := cmp.Or(rowOf[block], unit(block.Section))
-		if len(u.Excerpt) < excerptBytes && rowOf[block] == nil && block.Kind == parse.ParagraphBlock && !block.Header {
+		if !strings.HasSuffix(u.Excerpt, "…") && rowOf[block] == nil && block.Kind == parse.ParagraphBlock && !block.Header {
 			u.Excerpt = shorten(strings.TrimSpace(u.Excerpt+" "+b.s.named(block, references[block])), excerptBytes)
 		}
 		texts[u] = append(texts[u], block.Prose.Text)
