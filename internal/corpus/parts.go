@@ -239,7 +239,7 @@ func (c *Corpus) read(name string) *parse.Document {
 type SavedError struct{ Path string }
 
 func (e *SavedError) Error() string {
-	return fmt.Sprintf("somebody saved %s while atelier was reading it; run the command again", e.Path)
+	return fmt.Sprintf("%s changed while atelier was reading it; run the command again", e.Path)
 }
 
 // Unchanged returns a [SavedError] if a document was read again and had another text. Call it
