@@ -11,8 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rogpeppe/go-internal/diff"
-
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
@@ -114,15 +112,6 @@ func Write(w io.Writer, format string, f *Findings, o Options) error {
 	}
 	buffered := bufio.NewWriter(w)
 	return cmp.Or(encode(buffered, f, o), buffered.Flush())
-}
-
-// UnifiedDiff returns a unified diff of two versions of a file, or "" if they are equal.
-func UnifiedDiff(name, before, after string) string {
-	from, to := "a/"+name, "b/"+name
-	if before == "" {
-		from = "/dev/null"
-	}
-	return strings.TrimPrefix(string(diff.Diff(from, []byte(before), to, []byte(after))), "diff "+from+" "+to+"\n")
 }
 
 // Concise is a finding on one line.
