@@ -183,6 +183,7 @@ func hostileInputs() map[string]func(size int) map[string]string {
 	}
 	roadmap("lists of paths in braces", "| P1 | Edge | content | complete | `x/{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}.md` |\n")
 	numbered("other ranges of ids", "| Decision |\n|--|\n| D-001 |\n\n", "D-%d..999 ")
+	numbered("unknown ids in a register", "| Decision | Title |\n|--|--|\n", "| D-1%d | as in D-7%d |\n")
 	page("paths", "", "`domains/none/x` ")
 	page("ignored rules", "", "<!-- atelier:ignore link/dangling: x -->\n\n`domains/none/x`\n\n")
 	out["runs of backticks"] = func(size int) map[string]string {

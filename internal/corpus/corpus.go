@@ -67,6 +67,7 @@ type Corpus struct {
 	named      map[string]string // name -> folder, for domains that are only referenced
 	antiByID   map[string]*AntiPattern
 	antiByName map[string]string // anti-pattern ids by the part after the domain
+	byPrefix   map[string][]*Entry
 	idByName   map[string]*Entry
 	paddedID   map[string]int    // the length of ids with leading zeros, by prefix
 	typos      map[string]string // domain names by their likely typos

@@ -56,6 +56,7 @@ func (c *Corpus) define(paths []string) {
 	c.readManifest()
 	c.orderDomains()
 	c.readRegisters()
+	c.sortEntries()
 	for _, d := range c.Domains {
 		d.readPrinciples()
 	}
@@ -307,14 +308,11 @@ func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 		return v
 	}
 	v.addAntiPatterns(cell)
-	open, at := 0, 0 // parentheses open at an offset
 	for _, m := range cell.Mentions {
-		before := cell.Prose.Text[at:m.Start]
-		open, at = open+strings.Count(before, "(")-strings.Count(before, ")"), m.Start
 		ref := d.Reference(m)
 		switch {
 		case m.Phase == parse.CertainPhase:
-		case m.Kind == parse.PrincipleMention && open > 0:
+		case m.Kind == parse.PrincipleMention && m.InParentheses:
 			v.Secondary = append(v.Secondary, m)
 		case m.Kind == parse.PrincipleMention:
 			v.Principles = append(v.Principles, m)

@@ -36,12 +36,18 @@ const (
 	guessesOfRun      guesses = 1 << 19
 )
 
+// spend takes comparisons from the budget, and reports whether any were left.
+func (g *guesses) spend(n int) bool {
+	left := *g > 0
+	*g = max(0, *g-guesses(n))
+	return left
+}
+
 // distance returns the edit distance, or bound+1 once the budget is spent.
 func (g *guesses) distance(a, b string, bound int) int {
-	if *g == 0 {
+	if !g.spend(1) {
 		return bound + 1
 	}
-	*g--
 	return EditDistance(a, b, bound)
 }
 

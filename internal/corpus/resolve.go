@@ -259,7 +259,7 @@ func (r *resolver) strict(m *parse.Mention, titles []title) bool {
 	case InTrace:
 		return b.Column < 2
 	case InRelation:
-		return !m.InParentheses()
+		return !m.InParentheses
 	}
 	return false
 }
@@ -398,7 +398,10 @@ func (r *resolver) slug(m *parse.Mention) *Reference {
 		ref.Status = Unregistered
 		return ref
 	}
-	near, found := r.c.nearestAntiPattern(m.Text)
+	near, found := "", false
+	if r.guesses.spend(len(r.c.AntiPatterns)) {
+		near, found = r.c.nearestAntiPattern(m.Text)
+	}
 	if !found && !spoken && renamed == "" {
 		return nil
 	}

@@ -64,7 +64,7 @@ func (r *resolver) registered(m *parse.Mention) *Reference {
 		ref.Status, ref.Fault = Dangling, NoTarget
 	}
 	if len(ids) == 1 && ref.Status == Dangling {
-		if _, known := r.nearest[m.Text]; !known {
+		if _, known := r.nearest[m.Text]; !known && r.guesses.spend(len(c.idByName)) {
 			r.nearest[m.Text] = c.nearestID(m)
 		}
 		ref.Suggestion = r.nearest[m.Text]
@@ -104,7 +104,7 @@ func (r *resolver) readRequirements() {
 // with different padding, then the closest number that is one typo away.
 func (c *Corpus) nearestID(m *parse.Mention) string {
 	best, bestEdits, bestNumbers := "", 2, 0
-	for _, e := range c.withPrefix(m.Prefix) {
+	for _, e := range c.byPrefix[m.Prefix] {
 		if e.Mention.RangeEnd > 0 {
 			continue
 		}
@@ -123,23 +123,32 @@ func (c *Corpus) nearestID(m *parse.Mention) string {
 	return best
 }
 
-// withPrefix returns the register entries with a prefix.
-func (c *Corpus) withPrefix(prefix string) []*Entry {
-	var out []*Entry
+// EntryBefore returns the entry after which an unknown id belongs, or else the one with the
+// lowest number. A register must have the id's prefix.
+func (c *Corpus) EntryBefore(id string) *Entry {
+	m := parse.ID(id)
+	entries := c.byPrefix[m.Prefix]
+	i, _ := slices.BinarySearchFunc(entries, m.Number, func(e *Entry, n int) int { return e.Mention.Number - n })
+	return entries[max(0, i-1)]
+}
+
+// sortEntries lists the entries of each prefix by number.
+func (c *Corpus) sortEntries() {
+	c.byPrefix = map[string][]*Entry{}
 	for _, r := range c.Registers {
 		for _, e := range r.Entries {
-			if e.Mention.Prefix == prefix {
-				out = append(out, e)
-			}
+			c.byPrefix[e.Mention.Prefix] = append(c.byPrefix[e.Mention.Prefix], e)
 		}
 	}
-	return out
+	for _, entries := range c.byPrefix {
+		slices.SortStableFunc(entries, func(a, b *Entry) int { return a.Mention.Number - b.Mention.Number })
+	}
 }
 
 // IDExtent returns the lowest and highest registered id with a prefix, or empty strings.
 func (c *Corpus) IDExtent(prefix string) (first, last string) {
 	lowest, highest := 0, 0
-	for _, e := range c.withPrefix(prefix) {
+	for _, e := range c.byPrefix[prefix] {
 		ids := IDs(e.Mention)
 		if len(ids) == 0 {
 			continue // a range that runs backwards

@@ -78,6 +78,8 @@ type Mention struct {
 
 	// Excess is set if the range exceeds the document's limit: see [BoundRanges].
 	Excess bool
+	// InParentheses says that it is inside parentheses.
+	InParentheses bool
 	// InCode is set inside a code span.
 	InCode bool
 	// Definition is set for the number in a defining heading.
@@ -149,9 +151,3 @@ func (m *Mention) After() string { return m.Block.Prose.Text[m.End:] }
 
 // Before returns the text before the mention in its block.
 func (m *Mention) Before() string { return m.Block.Prose.Text[:m.Start] }
-
-// InParentheses reports whether the mention is inside parentheses.
-func (m *Mention) InParentheses() bool {
-	before := m.Before()
-	return strings.Count(before, "(") > strings.Count(before, ")")
-}

@@ -19,8 +19,11 @@ func scanMentions(b *Block, prefixes []string) []*Mention {
 	}
 	s.prose(len(s.text))
 	s.link()
+	open, at := 0, 0
 	for _, m := range s.found {
-		m.Block = b
+		before := s.text[at:max(at, m.Start)]
+		open, at = open+strings.Count(before, "(")-strings.Count(before, ")"), at+len(before)
+		m.Block, m.InParentheses = b, open > 0
 		m.Span = b.Prose.Span(m.Start, m.End)
 		m.Text = s.text[m.Start:m.End]
 	}

@@ -22,9 +22,11 @@ func antiPatternUndefined(p *check.Pass) {
 func undefinedAntiPattern(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	found := diag.At(ref.From.File, ref.Span, ref.Text).Say("unknown anti-pattern “%s”", ref.Text).
 		Help("correct the id, or add it to the anti-pattern register")
-	// Search the list, because the index doesn't contain malformed ids.
-	if i := slices.IndexFunc(c.AntiPatterns, func(a *corpus.AntiPattern) bool { return a.ID == ref.Suggestion }); i >= 0 && ref.Suggestion != "" {
-		a := c.AntiPatterns[i]
+	if ref.Suggestion != "" {
+		a := c.AntiPattern(ref.Suggestion)
+		if a == nil { // the index doesn't contain malformed ids
+			a = c.AntiPatterns[slices.IndexFunc(c.AntiPatterns, func(a *corpus.AntiPattern) bool { return a.ID == ref.Suggestion })]
+		}
 		typo := corpus.EditDistance(ref.Text, a.ID, 2) <= 2 && corpus.SameNumbers(ref.Text, a.ID) && strings.Count(ref.Text, "-") == strings.Count(a.ID, "-")
 		return found.DidYouMean(a.ID).SafeIf(typo).See(a.Document.File, a.Span, "the registered id")
 	}

@@ -159,7 +159,7 @@ func derivationUndeclaredPrinciple(p *check.Pass, d *corpus.Document) {
 func declaredPrinciples(d *corpus.Document) map[*corpus.Principle]bool {
 	declared := map[*corpus.Principle]bool{}
 	for _, ref := range d.References {
-		if ref.Role != corpus.InHeader || ref.Mention == nil || ref.Mention.InParentheses() {
+		if ref.Role != corpus.InHeader || ref.Mention == nil || ref.Mention.InParentheses {
 			continue
 		}
 		for _, p := range principlesAt(d, ref.Mention) {

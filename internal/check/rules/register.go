@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"sort"
@@ -81,7 +80,7 @@ func registerUndefinedID(p *check.Pass) {
 		}
 		id := ref.MissingIDs[0]
 		if previous[id] == nil {
-			previous[id] = placeFor(p.Corpus, id)
+			previous[id] = p.Corpus.EntryBefore(id)
 		}
 		p.Report(undefinedID(p.Corpus, ref, previous[id]))
 	})
@@ -112,24 +111,6 @@ func inBrokenLink(ref *corpus.Reference) bool {
 	}
 	link := ref.From.LinkReference(in.Link)
 	return link != nil && link.Status == corpus.Dangling
-}
-
-// placeFor returns the entry with the next lower number than an id, or else the first entry.
-func placeFor(c *corpus.Corpus, id string) *corpus.Entry {
-	m := parse.ID(id)
-	var first, before *corpus.Entry
-	for _, r := range c.Registers {
-		for _, e := range r.Entries {
-			if e.Mention.Prefix != m.Prefix {
-				continue
-			}
-			first = cmp.Or(first, e)
-			if e.Mention.Number < m.Number && (before == nil || e.Mention.Number > before.Mention.Number) {
-				before = e
-			}
-		}
-	}
-	return cmp.Or(before, first)
 }
 
 func registerUnmetDuty(p *check.Pass) {
