@@ -65,6 +65,7 @@ func (s *builder) collections() []page {
 type gallery struct {
 	url, title, word, lead string
 	entries                func(*builder, *corpus.Domain, string) []exhibit
+	count                  func(corpus.Counts) int // the entries of one document
 }
 
 // An exhibit is an entry of a gallery.
@@ -77,9 +78,12 @@ type exhibit struct {
 
 func (s *builder) galleries() []gallery {
 	all := []gallery{
-		{s.index.Violations, "Violations", "violation", "All violations, grouped by rule.", (*builder).violationsOf},
-		{s.index.Examples, "Examples", "example", "Code examples from all documents, grouped by rule.", (*builder).examplesOf},
-		{s.index.Comparisons, "Comparisons", "table", "Tables that compare design options.", (*builder).comparisonsOf},
+		{s.index.Violations, "Violations", "violation", "All violations, grouped by rule.", (*builder).violationsOf,
+			func(n corpus.Counts) int { return n.Stated }},
+		{s.index.Examples, "Examples", "example", "Code examples from all documents, grouped by rule.", (*builder).examplesOf,
+			func(n corpus.Counts) int { return n.Code }},
+		{s.index.Comparisons, "Comparisons", "table", "Tables that compare design options.", (*builder).comparisonsOf,
+			func(n corpus.Counts) int { return n.Comparisons }},
 	}
 	return slices.DeleteFunc(all, func(g gallery) bool { return g.url == "" })
 }
@@ -88,14 +92,7 @@ func (s *builder) galleries() []gallery {
 func (g gallery) size(d *corpus.Domain) int {
 	n := 0
 	for _, doc := range d.Documents {
-		switch g.word {
-		case "violation":
-			n += doc.Counts().Stated
-		case "example":
-			n += doc.Counts().Code
-		default:
-			n += doc.Counts().Comparisons
-		}
+		n += g.count(doc.Counts())
 	}
 	return n
 }
