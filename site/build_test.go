@@ -51,7 +51,7 @@ func TestBuildInParts(t *testing.T) {
 	runtime.GC()
 	for name, text := range texts {
 		if text.Value() != nil {
-			t.Errorf("the text of %s is still in memory", name)
+			t.Errorf("the text of %s is still in memory; copy the strings that a rule or an outline keeps with strings.Clone", name)
 		}
 	}
 	runtime.KeepAlive(in)
@@ -77,14 +77,14 @@ func TestSavedBetweenReads(t *testing.T) {
 
 func difference(got, want []File) string {
 	if len(got) != len(want) {
-		return fmt.Sprintf("%d files, from nothing %d", len(got), len(want))
+		return fmt.Sprintf("%d files, but a new build of the whole corpus has %d", len(got), len(want))
 	}
 	for i := range want {
 		if got[i].Path != want[i].Path {
-			return fmt.Sprintf("the file %s, from nothing %s", got[i].Path, want[i].Path)
+			return fmt.Sprintf("the file %s, but a new build of the whole corpus has %s", got[i].Path, want[i].Path)
 		}
 		if !bytes.Equal(got[i].Content, want[i].Content) {
-			return got[i].Path + " is not what it is from nothing"
+			return got[i].Path + " differs from a new build of the whole corpus; see “Add a page to the site” in CONTRIBUTING.md"
 		}
 	}
 	return ""

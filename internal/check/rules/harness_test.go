@@ -93,7 +93,7 @@ func inspect(t testing.TB, files map[string][]byte, rules []*check.Rule) (*check
 	return in, options
 }
 
-// compareWhole checks that atelier build, which loads the whole corpus at once, has the same findings.
+// compareWhole checks that the findings are the same if the whole corpus is loaded at once.
 func compareWhole(t *testing.T, files map[string][]byte, inParts []*diag.Diagnostic, rules []*check.Rule) {
 	t.Helper()
 	in, options := inspect(t, files, rules)
@@ -101,7 +101,7 @@ func compareWhole(t *testing.T, files map[string][]byte, inParts []*diag.Diagnos
 	in.Part(c)
 	whole := in.Outcome(c, options).Diagnostics
 	if diff := cmp.Diff(lines(inParts), lines(whole)); diff != "" {
-		t.Errorf("atelier check and atelier build have different findings; see “What a rule can read” in CONTRIBUTING.md (-check +build):\n%s", diff)
+		t.Errorf("the findings change if the corpus is loaded in parts; see “What a rule can read” in CONTRIBUTING.md (-parts +whole):\n%s", diff)
 	}
 }
 
