@@ -21,6 +21,9 @@ func (s *builder) label(ref *corpus.Reference, link source.Span) string {
 	if ref.Status != corpus.Resolved || m.Kind != parse.PathMention && m.Kind != parse.BareMention {
 		return ""
 	}
+	if ref.From.Kind == corpus.KindPage && ref.From.Domain == nil && m.Block.Table == nil {
+		return "" // in the prose of a manual, a path means the file
+	}
 	code, inCode := m.Block.Prose.InCode(m.Start)
 	if inCode && (code.Start != m.Start || code.End != m.End) {
 		return ""

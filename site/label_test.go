@@ -50,6 +50,10 @@ Every wait ends.
 ## Pattern 1. Worker Pool (P1)
 
 Text.
+-- review/manual.md --
+# Manual
+
+Edit the file ` + "`domains/messaging/queues.md`" + `.
 -- MANIFEST.md --
 # Manifest
 
@@ -64,6 +68,7 @@ func TestLabels(t *testing.T) {
 	files := build(t, archive(pathsCorpus))
 	for name, wants := range map[string][]string{
 		"domains/messaging/first-principles.html": {"The rules for that are in Queues, and Concurrency Pattern 1 (Worker Pool) has the code."},
+		"review/manual.html":                      {"Edit the file domains/messaging/queues.md."},
 		"domains/messaging/p1.html":               {"The rules for that are in Queues, and Concurrency Pattern 1"},
 		"domains/messaging/queues.html": {
 			"Derives from Messaging First Principles. Applies P1 primarily. Cross-links Concurrency Patterns for the buffer.",
