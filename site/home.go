@@ -74,7 +74,7 @@ func (s *builder) home() view {
 	}
 	rules := len(s.principles)
 	if p.Headline == "" {
-		p.Headline = count(rules, "rule") + " of engineering, each with its reason"
+		p.Headline = count(rules, "engineering rule") + ", each with its reason"
 		p.Lead = "Look up what went wrong, read the rule behind it, and check for it in your next review."
 	}
 	p.Chain = s.homeChain()

@@ -110,7 +110,7 @@ func (s *builder) llms(w io.Writer) error {
 		fmt.Fprintf(&b, "> %s.\n\n%s", count(len(s.corpus.Documents), "document"), data)
 	} else {
 		fmt.Fprintf(&b, "> Engineering principles: %s in %s, each traced to the core principles it derives from, with what violates it.\n\n", count(principles, "principle"), count(len(s.corpus.Domains), "domain"))
-		b.WriteString("Principles are cited as in messaging P4; the text of each is at its domain's folder, as in `domains/messaging/p4.md`. " + data)
+		b.WriteString("Cite a principle by domain and number, such as messaging P4. Its text is in the domain's folder, such as `domains/messaging/p4.md`. " + data)
 	}
 	section := func(title string, documents []*corpus.Document) {
 		if len(documents) > 0 {

@@ -91,7 +91,7 @@ func writeTo(stage string, fill func(Sink) error) error {
 		return err
 	}
 	defer root.Close()
-	mark := []byte("This folder is made by atelier build, which replaces it whole.\n")
+	mark := []byte("atelier build created this folder and replaces all of its contents on each build.\n")
 	if err := root.WriteFile(MarkerFile, mark, 0o644); err != nil {
 		return err
 	}

@@ -100,7 +100,7 @@ func proposeConfig(c *corpus.Corpus) []byte {
 	defined := ownIDs(c)
 	if len(defined) == 0 {
 		return []byte("# atelier checks the Markdown files in this folder and its subfolders.\n" +
-			"# No settings are needed. To list them, run \"atelier config\".\n")
+			"# All settings are optional. To list them, run \"atelier config\".\n")
 	}
 	ids := slices.Sorted(maps.Keys(defined))
 	folder, files := path.Dir(defined[ids[0]]), "*.md"

@@ -72,7 +72,7 @@ are for Claude Code, and for Copilot and Cursor if .github or .cursor exists.
 atelier changes only the text between its atelier:begin and atelier:end markers.
 If a file exists without markers, the command fails.`,
 		Example: `  atelier agents sync
-  atelier agents sync -C ../principles    # rules of another repository
+  atelier agents sync -C ../principles    # rules from another repository
   atelier agents sync --check             # for CI: fail if a file is outdated`,
 		Annotations: map[string]string{exitOne: "--check found an outdated file"},
 		Args:        cobra.NoArgs,
@@ -184,5 +184,5 @@ func withBlock(name string, old []byte, fresh string) ([]byte, error) {
 			return nil, fmt.Errorf("nothing was written: %s:%d: %s; %s", name, p.File.Line(p.Span.Start), p.Message, p.Hint)
 		}
 	}
-	return nil, fmt.Errorf("%s has no place for the rules: add the lines %s and %s", name, agentsBegin, agentsEnd)
+	return nil, fmt.Errorf("%s has no markers for the rules: add the lines %s and %s", name, agentsBegin, agentsEnd)
 }

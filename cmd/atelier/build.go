@@ -95,11 +95,11 @@ func (a *app) build(ctx context.Context, b build) error {
 		said = append(said, report.Summary(report.New(o.corpus, nil, found))+"; atelier check shows them")
 	}
 	if a.verbose && h.err != nil {
-		said = append(said, fmt.Sprintf("no dates of changes: %v", h.err))
+		said = append(said, fmt.Sprintf("cannot read the change history: %v", h.err))
 	}
 	files := 0
 	if b.strict && site.Broken(found.Diagnostics) {
-		err = findings("the corpus has errors, and --strict allows none; nothing was written")
+		err = findings("the corpus has errors, and --strict is set; nothing was written")
 	} else {
 		files, err = writeSite(ctx, o, output, options, shown)
 	}
@@ -156,7 +156,7 @@ func siteURL(address string) (string, error) {
 		return "", nil
 	}
 	if err := config.WebAddress(address); err != nil {
-		return "", fmt.Errorf("the address of the site: %w", err)
+		return "", fmt.Errorf("invalid site URL: %w", err)
 	}
 	return strings.TrimSuffix(address, "/") + "/", nil
 }

@@ -344,7 +344,7 @@ func (in *inspection) write(findings *report.Findings, outputs []outputFile) err
 			summary += "; --fix corrects " + source.Count(n, "finding")
 		}
 		if _, _, n := diag.Count(open); n > 0 && !infos && !in.flags.statistics {
-			summary += "; --infos shows the infos"
+			summary += "; --infos lists info findings"
 		}
 		in.note("%s", summary)
 	}

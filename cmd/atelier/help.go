@@ -107,7 +107,7 @@ func finishCompletion(root *cobra.Command) {
 		if c.Name() != "completion" {
 			continue
 		}
-		c.Short, c.Long = "Print a completion script for your shell", "To see how to load the script, run for example \"atelier completion zsh --help\"."
+		c.Short, c.Long = "Print a completion script for your shell", "To see how to load the script, run \"atelier completion SHELL --help\"."
 		c.Example = "  source <(atelier completion bash)"
 		for _, shell := range c.Commands() {
 			_, shell.Long, _ = strings.Cut(shell.Long, "\n\n") // after a sentence that repeats the summary

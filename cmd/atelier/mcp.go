@@ -75,7 +75,7 @@ func (a *app) mcpServer() *mcp.Server {
 			text, err := a.answer(ctx, "", "explain", "--", in.Name)
 			return firstParts(placeLine.ReplaceAllString(text, ""), mostExplained), err
 		})
-	addTool(server, "check", "Finds mistakes in the documents of the rules themselves, such as broken links.",
+	addTool(server, "check", "Finds mistakes in the rule documents themselves, such as broken links.",
 		func(ctx context.Context, in checkArguments) (string, error) {
 			text, err := a.answer(ctx, "", append([]string{"check", "--format", "concise", "--"}, in.Paths...)...)
 			return firstParts(text, mostChecked), err

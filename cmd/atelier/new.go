@@ -68,7 +68,7 @@ With --ci, init writes only a file that runs "atelier check" in CI.`,
 			if unread == nil && before.Plain && before.Lists(".") {
 				a.note(`from now on atelier reads only the corpus; to keep checking all other Markdown files, add collections: ["**/*.md"] to %s`, path.Join(filepath.ToSlash(dir), config.FileName))
 			}
-			a.note(`next: atelier new domain NAME "A Principle as a Title"%s`, at(dir))
+			a.note(`next: atelier new domain NAME "Title of a Principle"%s`, at(dir))
 			return nil
 		},
 	}
@@ -259,7 +259,7 @@ func (a *app) createListed(ctx context.Context, o *opened, file draft) error {
 	if err := a.list(ctx, o, []string{file.path}); err != nil {
 		return err
 	}
-	a.note("what is left to write: atelier check %s%s", file.path, at(a.root))
+	a.note("to see what is left to write, run atelier check %s%s", file.path, at(a.root))
 	return nil
 }
 

@@ -192,9 +192,9 @@ func (a *app) verifyPhase(ctx context.Context, name string, given bool) error {
 	block := ledger.ReadBlock(file.Text)
 	if block == nil {
 		if !given {
-			return fmt.Errorf("the message of HEAD has no ---ci--- block; name another one with --message")
+			return fmt.Errorf("the message of HEAD has no ---ci--- block; pass another message with --message")
 		}
-		a.note("the message closes no phase: it has no ---ci--- block")
+		a.note("the message doesn't close a phase: it has no ---ci--- block")
 		return nil
 	}
 	o, err := a.openCorpus(ctx)

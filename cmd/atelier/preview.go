@@ -176,7 +176,7 @@ func (p *preview) watcher() *serve.Watcher {
 		Skip:    func(name string) bool { return immaterial(p.config.Load(), name) },
 		Changed: p.changed,
 		Looking: func(reason error, every time.Duration) {
-			p.app.note("looking for changes every %v, since the system cannot tell of them: %s", every, whyLooking(reason))
+			p.app.note("checking for changes every %v, because file notifications aren't available: %s", every, whyLooking(reason))
 		},
 	}
 	if file, err := filepath.Abs(p.app.config); err == nil && p.app.config != "" {
@@ -189,9 +189,9 @@ func (p *preview) watcher() *serve.Watcher {
 func whyLooking(reason error) string {
 	switch {
 	case errors.Is(reason, syscall.ENOSPC):
-		return "it watches no more folders for this user (on Linux fs.inotify.max_user_watches is the limit)"
+		return "this user is watching too many folders (on Linux, raise fs.inotify.max_user_watches)"
 	case errors.Is(reason, syscall.EMFILE):
-		return "this user has too many watchers or open files (on Linux fs.inotify.max_user_instances is one limit)"
+		return "this user has too many watchers or open files (on Linux, check fs.inotify.max_user_instances)"
 	}
 	return reason.Error()
 }

@@ -288,7 +288,7 @@ func followLinks(root *os.Root, name string) (string, error) {
 		}
 		next := path.Join(path.Dir(at), filepath.ToSlash(link))
 		if filepath.IsAbs(link) || !filepath.IsLocal(filepath.FromSlash(next)) {
-			return "", fmt.Errorf("cannot write %s: it is a symbolic link out of the corpus; put the file itself there", name)
+			return "", fmt.Errorf("cannot write %s: it is a symbolic link that points outside the corpus; replace the link with the file itself", name)
 		}
 		at = next
 	}

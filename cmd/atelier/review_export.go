@@ -125,7 +125,7 @@ func (a *app) exportReview(ctx context.Context, f exportFlags) error {
 		return err
 	}
 	if list.Omitted > 0 && f.diff == "" {
-		a.warn("%d of %d items are left out, because GitHub takes %d characters: choose fewer, or use --format markdown", list.Omitted, len(items), review.GitHubLimit)
+		a.warn("%d of %d items are left out, because GitHub allows only %d characters: select fewer items, or use --format markdown", list.Omitted, len(items), review.GitHubLimit)
 	}
 	return a.writeExport(o, f.format, f.output, b.Bytes(), len(list.Items))
 }
@@ -195,7 +195,7 @@ func (a *app) touched(ctx context.Context, o *opened, name string) (*review.Touc
 		a.warn("no domain applies to %s", path)
 	}
 	if len(touched.Unmapped) > 0 && len(o.corpus.Config.CodePaths) == 0 {
-		a.warn(`to choose the domains for your code, write for example paths: {"src/**": messaging} into %s`, config.FileName)
+		a.warn(`to choose the domains for your code, add a setting such as paths: {"src/**": messaging} to %s`, config.FileName)
 	}
 	return touched, nil
 }

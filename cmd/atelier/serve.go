@@ -28,7 +28,7 @@ check". By default, the server accepts requests from this machine only. To
 change that, use --addr.`,
 		Example:     "  atelier serve\n  atelier serve --addr 127.0.0.1:9000 --open",
 		Args:        cobra.NoArgs,
-		Annotations: map[string]string{exitZero: "done: ended with Ctrl-C or SIGTERM"},
+		Annotations: map[string]string{exitZero: "done: stopped with Ctrl-C or SIGTERM"},
 		RunE:        func(cmd *cobra.Command, _ []string) error { return a.serve(cmd.Context(), addr, open) },
 	}
 	c.Flags().StringVar(&addr, "addr", "127.0.0.1:8000", "`ADDRESS` and port of the server")

@@ -101,7 +101,7 @@ func (o *opened) outputFolder(name string) (string, error) {
 	if name == "" {
 		name = filepath.Join(o.dir, "_site")
 		if _, inside := below(o.dir, name); !inside { // a pull request can contain such a link
-			return "", fmt.Errorf("%s is a symbolic link out of the corpus, so nothing was written: remove it, or name the folder with -o", name)
+			return "", fmt.Errorf("%s is a symbolic link that points outside the corpus, so nothing was written: remove it, or choose a folder with -o", name)
 		}
 	}
 	if _, holds := below(name, o.dir); holds {

@@ -104,7 +104,7 @@ func TestFaults(t *testing.T) {
 		"collections: [\"[\"]\n":                 "x.yaml:1:15: \"[\" isn't a valid glob",
 		"ignore: /abs\n":                         "x.yaml:1:9: \"/abs\": globs must be relative",
 		"manifest: ../up.md\n":                   "x.yaml:1:11: manifest must be a path inside",
-		"site:\n  tilte: x\n":                    "x.yaml:2:3: site has no key",
+		"site:\n  tilte: x\n":                    "x.yaml:2:3: unknown key \"tilte\" in site",
 		"nope: 1\nsite: 2\n":                     "x.yaml:2:7: site must contain",
 		"ignores:\n  - rule: link\n":             "x.yaml:2:5: each entry in ignores needs",
 		"matrix: a\nmatrix: b\n":                 "x.yaml:2:1:",
@@ -132,7 +132,7 @@ func TestFaults(t *testing.T) {
 		"site: {baseURL: here}\n":                "x.yaml:1:17: site.baseURL: \"here\" isn't a valid base URL",
 		"site: {repository: git@a:b}\n":          "x.yaml:1:20: site.repository: \"git@a:b\" isn't a valid base URL",
 		"ignores:\n  - {rule: link, paths: a}\n": "x.yaml:2:6: each entry in ignores needs a rule, paths, and a reason, but this one has no reason",
-		"ignores:\n  - {rule: lnk, pats: a}\n":   "x.yaml:2:12: unknown rule or group \"lnk\"\nx.yaml:2:17: an entry of ignores has no key \"pats\"",
+		"ignores:\n  - {rule: lnk, pats: a}\n":   "x.yaml:2:12: unknown rule or group \"lnk\"\nx.yaml:2:17: unknown key \"pats\" in ignores",
 		"a: " + strings.Repeat("[", 101):         "x.yaml:1:104: the configuration is nested more than 100 levels deep",
 		strings.Repeat("a", 1<<17+1):             "x.yaml:1:1: the configuration is 131073 bytes long",
 	} {

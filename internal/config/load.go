@@ -283,7 +283,7 @@ func (r *reader) codePaths(n ast.Node) {
 		seen[glob] = true
 		mapping := CodePath{Glob: glob}
 		r.each(pair.Value, func(n ast.Node) {
-			if name, ok := r.text(n, "a domain of paths"); ok {
+			if name, ok := r.text(n, "a domain in paths"); ok {
 				mapping.Domains = append(mapping.Domains, PlacedName{name, r.faultAt(n, "")})
 			}
 		})
@@ -334,7 +334,7 @@ func (r *reader) validGlob(n ast.Node, glob string) bool {
 	before := r.alternatives
 	r.alternatives += alternatives(glob)
 	if before <= mostGlobs && r.alternatives > mostGlobs {
-		r.fault(n, "the configuration has more than %d globs; each alternative in braces counts: use wildcards", mostGlobs)
+		r.fault(n, "the configuration has more than %d globs; each alternative in braces counts, so use wildcards instead", mostGlobs)
 	}
 	return r.alternatives <= mostGlobs
 }
@@ -438,7 +438,7 @@ func (r *reader) ignores(n ast.Node) {
 			case "reason":
 				ignore.Reason, _ = r.text(pair.Value, "reason")
 			default:
-				r.fault(pair.Key, "an entry of ignores has no key %q%s", name, r.known.DidYouMean(name, []string{"rule", "paths", "reason"}))
+				r.fault(pair.Key, "unknown key %q in ignores%s", name, r.known.DidYouMean(name, []string{"rule", "paths", "reason"}))
 			}
 		}
 		if gone || len(r.faults) > before {
@@ -483,7 +483,7 @@ func (r *reader) site(n ast.Node) {
 		}
 		to, ok := fields[name]
 		if !ok {
-			r.fault(pair.Key, "site has no key %q%s", name, r.known.DidYouMean(name, []string{"title", "baseURL", "repository", "synonyms"}))
+			r.fault(pair.Key, "unknown key %q in site%s", name, r.known.DidYouMean(name, []string{"title", "baseURL", "repository", "synonyms"}))
 			continue
 		}
 		if text, ok := r.text(pair.Value, "site."+name); ok {

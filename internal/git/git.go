@@ -135,7 +135,7 @@ func (r *Repository) Commit(ctx context.Context, rev string) (string, error) {
 		return "", fmt.Errorf("there is no revision %q; this clone is shallow, so fetch the revision and its history first", rev)
 	}
 	if _, err := r.run(ctx, "rev-parse", "--verify", "--quiet", "HEAD"); err != nil {
-		return "", fmt.Errorf("there is no revision %q: the repository has no commit yet", rev)
+		return "", fmt.Errorf("there is no revision %q: the repository has no commits yet", rev)
 	}
 	return "", fmt.Errorf("there is no revision %q", rev)
 }

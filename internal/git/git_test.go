@@ -223,7 +223,7 @@ func TestRevisionsThatAreNone(t *testing.T) {
 	if r, err = Open(t.Context(), empty); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.Commit(t.Context(), "HEAD"); err == nil || !strings.Contains(err.Error(), "has no commit yet") {
+	if _, err := r.Commit(t.Context(), "HEAD"); err == nil || !strings.Contains(err.Error(), "has no commits yet") {
 		t.Errorf("without a commit: %v", err)
 	}
 }

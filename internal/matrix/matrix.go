@@ -28,7 +28,7 @@ var Names = []string{Domains, Languages, Principles}
 
 // Pages are the files of the matrix folder.
 var Pages = []Page{
-	{Name: "principles-matrix.md", Title: "Principles Matrix", Sentence: "Every principle of the domains, and the core principles that it derives from.", Blocks: []string{Principles}},
+	{Name: "principles-matrix.md", Title: "Principles Matrix", Sentence: "Every domain principle, and the core principles that it derives from.", Blocks: []string{Principles}},
 	{Name: "domain-coverage.md", Title: "Domain Coverage", Sentence: "How the domains and languages cover the core principles.", Blocks: []string{Domains, Languages}},
 }
 
@@ -102,7 +102,7 @@ func principles(c *corpus.Corpus) string {
 	fmt.Fprintf(&b, "\n\n%s of %s", source.Count(mappings, "principle"), source.Count(len(domains), "domain"))
 	if len(cols) > 0 {
 		fmt.Fprintf(&b, ", each traced to the core principles it derives from: %s.\n", source.Count(mappings, "mapping"))
-		b.WriteString("● is the primary core of a principle, ○ another one that it derives from.\n")
+		b.WriteString("● marks the primary core principle, and ○ marks the others.\n")
 	} else {
 		b.WriteString(".\n")
 	}

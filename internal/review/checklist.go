@@ -136,7 +136,7 @@ func (i *Item) also() string {
 func (i *Item) name() string { return strings.TrimPrefix(i.ID, i.prefix()) }
 
 // agentLegend explains the ids in a list for a language model.
-const agentLegend = "Each line starts with the name of an item. Its id is `domain/P1/name`. A name with a slash is a whole id.\n" +
+const agentLegend = "Each line starts with the name of an item. Its id is `domain/P1/name`. A name with a slash is a full id.\n" +
 	"For one domain, run `atelier review export --audience agent --domain NAME`.\n"
 
 // agentList writes items for a language model, with one short line per item.

@@ -68,7 +68,7 @@ type search struct {
 	err         error
 }
 
-var errBudget = errors.New("the tests take too long: shorten them, or repeat less in the expressions")
+var errBudget = errors.New("the tests take too long: shorten them, or use fewer repetitions in the expressions")
 
 type expression struct {
 	text     string
@@ -126,7 +126,7 @@ func (s *search) compile(e *expression) bool {
 		s.parse(e)
 	}
 	if e.size > maxExpression {
-		s.err = errors.New("the expression is too large: repeat less in it")
+		s.err = errors.New("the expression is too large: use fewer repetitions")
 	}
 	if s.spend(e.size * compileWork) {
 		e.compiled, s.err = regexp.Compile(e.text)

@@ -94,8 +94,8 @@ func (l *List) forGitHub() string {
 	}
 	l.layout(&b, markup{link: l.onGitHub, inert: true})
 	if l.Omitted > 0 {
-		fmt.Fprintf(&b, "\n%d of %d items are left out, because GitHub limits the length of a text. "+
-			"To get all of them, run `atelier review export` with the same options, but `--format markdown`.\n", l.Omitted, len(l.Items)+l.Omitted)
+		fmt.Fprintf(&b, "\n%d of %d items are left out, because GitHub limits the length of a comment. "+
+			"To get all of them, run `atelier review export` with the same filters and `--format markdown`.\n", l.Omitted, len(l.Items)+l.Omitted)
 	}
 	return b.String()
 }

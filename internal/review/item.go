@@ -54,7 +54,7 @@ type Item struct {
 // Question asks for the item in the words of the corpus. If a change follows the rules,
 // the answer is yes.
 func (i *Item) Question() string {
-	asked := "Is the change free of this: "
+	asked := "Does the change avoid this mistake: "
 	if i.Kind == Duty {
 		asked = "Does the change follow this rule: "
 	}

@@ -86,10 +86,10 @@ func TestAntiPatternsAreItems(t *testing.T) {
 	if diff := cmp.Diff([]string{"a/P1/hang", "a/P2/leak"}, idsOf(items)); diff != "" {
 		t.Fatal(diff)
 	}
-	if items[0].Kind != AntiPattern || len(items[0].Sources) != 3 || items[0].Question() != "Is the change free of this: Wait that never ends (a-hang)?" {
+	if items[0].Kind != AntiPattern || len(items[0].Sources) != 3 || items[0].Question() != "Does the change avoid this mistake: Wait that never ends (a-hang)?" {
 		t.Errorf("got %s, %v, %q", items[0].Kind, items[0].Sources, items[0].Question())
 	}
-	if items[1].Document.Path != "domains/a/topic.md" || items[1].Question() != "Is the change free of this: A part is held for ever; memory grows?" {
+	if items[1].Document.Path != "domains/a/topic.md" || items[1].Question() != "Does the change avoid this mistake: A part is held for ever; memory grows?" {
 		t.Errorf("got %s, %q", items[1].Document.Path, items[1].Question())
 	}
 	for name, lines := range map[string][]string{

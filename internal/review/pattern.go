@@ -236,7 +236,7 @@ func (s *search) test(p *Pattern) error {
 		case s.err != nil:
 			return s.err
 		case !found && n < len(p.Match):
-			return fmt.Errorf("the pattern doesn't find its test %q", shorten(text))
+			return fmt.Errorf("the pattern doesn't match its test %q", shorten(text))
 		case found && n >= len(p.Match):
 			return fmt.Errorf("the pattern finds %q, which is listed under \"not\"", shorten(text))
 		}

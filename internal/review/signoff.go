@@ -90,7 +90,7 @@ func readSignoffs(file *source.File) (Signoffs, error) {
 		_ = d.Decode(&raw)
 		switch {
 		case key == schemaKey && string(raw) != "1":
-			return fail(at, "this atelier reads schema 1, not %s", raw)
+			return fail(at, "this version of atelier only supports schema 1, not %s", raw)
 		case key == schemaKey:
 			versioned = true
 		case out[key] != nil:

@@ -133,7 +133,7 @@ func TestSignoffsAreReadStrictly(t *testing.T) {
 		"[]":                           "f.json:1: the file must contain a JSON object",
 		"x":                            "f.json:1: this is not JSON",
 		"{\n\"a\": 1,\n\"schema\": 1}": `f.json:2: "a": json: cannot unmarshal`,
-		`{"schema": 2}`:                "f.json:1: this atelier reads schema 1, not 2",
+		`{"schema": 2}`:                "f.json:1: this version of atelier only supports schema 1, not 2",
 		"{\n}":                         "f.json:1: \"schema\": 1 is missing",
 		good + "x":                     "f.json:5: this is not JSON: invalid character 'x' after top-level value",
 		good[:40]:                      "f.json:2: this is not JSON",

@@ -230,7 +230,7 @@ func misplaced(c *corpus.Corpus, row, beside *corpus.ManifestRow, back []*placed
 		Help("correct the phase, or link from the newer documents instead")
 	fillCell(found, row.SinceCell, beside.SinceText).Tier = diag.Links
 	for _, l := range back[:min(len(back), mostPlaces)] {
-		found.Related = append(found.Related, diag.Related{File: l.file, Span: l.span, Message: "this link leads to a newer document"})
+		found.Related = append(found.Related, diag.Related{File: l.file, Span: l.span, Message: "this link points to a newer document"})
 	}
 	return found
 }
