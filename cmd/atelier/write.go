@@ -24,6 +24,9 @@ func writeOutput(name string, content []byte) error {
 
 // outputContent is what a file that the command line names contains, or nil.
 func outputContent(name string) ([]byte, error) {
+	if err := refuseLinks(name); err != nil {
+		return nil, err
+	}
 	content, err := contentOf(os.DirFS(filepath.Dir(name)), filepath.Base(name))
 	if err != nil {
 		return nil, fmt.Errorf("cannot read %s: %w", name, reason(err))
@@ -34,15 +37,15 @@ func outputContent(name string) ([]byte, error) {
 // rewriteOutput writes a file from the command line. It uses [replaceFile] for a regular
 // file, and writes through a symbolic link, a pipe, or a device.
 func rewriteOutput(name string, old, content []byte) error {
+	if err := outputPlace(name); err != nil {
+		return err
+	}
 	info, err := os.Lstat(name)
 	if err == nil && !info.IsDir() && !info.Mode().IsRegular() {
 		if err := os.WriteFile(name, content, 0o644); err != nil {
 			return fmt.Errorf("cannot write %s: %w", name, reason(err))
 		}
 		return nil
-	}
-	if err := outputPlace(name); err != nil {
-		return err
 	}
 	root, err := os.OpenRoot(filepath.Dir(name))
 	if err != nil {
@@ -66,6 +69,24 @@ func outputPlace(name string) error {
 		return fmt.Errorf("cannot write %s: %w", name, reason(err))
 	case !info.IsDir():
 		return fmt.Errorf("cannot write %s: %s isn't a folder", name, dir)
+	}
+	return refuseLinks(name)
+}
+
+// refuseLinks returns an error if an output path goes through a symbolic link in a repository
+// or corpus. A pull request can add such a link, and CI would then overwrite its target.
+func refuseLinks(name string) error {
+	for end := 1; end <= len(name); end++ {
+		if end < len(name) && !os.IsPathSeparator(name[end]) {
+			continue
+		}
+		link := name[:end]
+		if info, err := os.Lstat(link); err != nil || info.Mode()&fs.ModeSymlink == 0 {
+			continue
+		}
+		if dir := realPath(filepath.Dir(link)); upward(dir, holdsGit) != "" || upward(dir, isCorpus) != "" {
+			return fmt.Errorf("cannot write through the symbolic link %s; remove the link, or use the path that it points to", link)
+		}
 	}
 	return nil
 }
@@ -98,6 +119,9 @@ func reason(err error) error {
 // outputFolder returns the folder for the site: the given folder, or _site in the corpus
 // root. It must not contain the corpus.
 func (o *opened) outputFolder(name string) (string, error) {
+	if err := refuseLinks(name); err != nil {
+		return "", err
+	}
 	if name == "" {
 		name = filepath.Join(o.dir, "_site")
 		if _, inside := below(o.dir, name); !inside { // a pull request can contain such a link
