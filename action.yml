@@ -15,7 +15,7 @@ runs:
       with:
         go-version-file: ${{ github.action_path }}/go.mod
         cache: false
-    - run: go install ./cmd/atelier
+    - run: GOWORK=off go install ./cmd/atelier
       shell: bash
       working-directory: ${{ github.action_path }}
     - if: inputs.args != ''

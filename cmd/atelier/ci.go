@@ -1,8 +1,11 @@
 package main
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 )
@@ -17,14 +20,22 @@ var ciFiles = map[string]struct{ path, next string }{
 var plainFolder = regexp.MustCompile(`^[\pL\pN ._/-]*$`)
 
 // createCI writes the file that checks the corpus in CI. The service is a key of ciFiles.
-func (a *app) createCI(service string) error {
+func (a *app) createCI(ctx context.Context, service string) error {
 	file := ciFiles[service]
 	o, err := a.openRoot()
 	if err != nil {
 		return err
 	}
 	defer o.close()
-	top, folder := repositoryOf(o.dir)
+	cfg, err := a.configOf(ctx, o.dir, o.root)
+	if err != nil {
+		return err
+	}
+	dir, skipped := o.dir, cfg.Corpora
+	if a.root == "" && cfg.File == "" && len(skipped) == 1 { // the only folder that is set up for atelier
+		dir, skipped = filepath.Join(dir, skipped[0]), nil
+	}
+	top, folder := repositoryOf(dir)
 	switch {
 	case top == "":
 		return fmt.Errorf("%s isn't in a git repository: run git init first", o.dir)
@@ -44,7 +55,11 @@ func (a *app) createCI(service string) error {
 	if err := a.create(root, []draft{{file.path, []byte(text)}}); err != nil {
 		return err
 	}
-	a.note("the git clone line installs atelier from https://HOST/OWNER/atelier; if you host atelier elsewhere, change that line")
+	a.note("the job checks the documents in %s", cmp.Or(folder, "the repository"))
+	for _, other := range skipped {
+		a.warn("the job skips %s, which is a separate corpus; to check it, add the command atelier check -C %[1]s", folder+other)
+	}
+	a.note("the git clone line installs atelier; make sure that it has the URL of your copy of atelier")
 	a.note("next: %s", file.next)
 	return nil
 }

@@ -151,11 +151,14 @@ func corporaBelow(dir string, files []string) []string {
 
 // explainPlain tells the user once that the folder is read as plain Markdown.
 func (a *app) explainPlain(dir string, cfg *config.Config) {
-	if cfg.Plain && (cfg.File == "" || len(cfg.Corpora) > 0) {
-		a.plainOnce.Do(func() {
+	a.plainOnce.Do(func() {
+		for _, folder := range cfg.Corpora {
+			a.note("Skipping %s, which is a separate corpus. To check it, run atelier check -C %[1]s", fromHere(dir, folder))
+		}
+		if cfg.Plain && cfg.File == "" && len(cfg.Corpora) == 0 {
 			a.note("Reading all Markdown files. %s", nextStep(dir, cfg))
-		})
-	}
+		}
+	})
 }
 
 // nextStep is what to do in a folder of plain Markdown to get a corpus.

@@ -46,7 +46,7 @@ With --ci, init writes only a file that runs "atelier check" in CI.`,
 			}
 			if cmd.Flags().Changed("ci") {
 				a.root = dir
-				return a.createCI(ci)
+				return a.createCI(cmd.Context(), ci)
 			}
 			dir = cmp.Or(dir, ".")
 			if err := os.MkdirAll(dir, 0o755); err != nil {
