@@ -113,6 +113,9 @@ func (a *app) exportReview(ctx context.Context, f exportFlags) error {
 			return err
 		}
 	}
+	if len(items) == 0 && f.diff == "" && !f.duties {
+		return findings("there are no violations to review; to list the sentences with must, should, or never, add --duties")
+	}
 	if items, err = f.filter.Apply(o.corpus, items); err != nil {
 		return suggest(err)
 	}

@@ -3,6 +3,7 @@ package review
 import (
 	"path"
 	"regexp"
+	"slices"
 	"sort"
 	"strings"
 
@@ -21,7 +22,7 @@ func Duties(c *corpus.Corpus) []*Item {
 	}
 	for _, doc := range c.Documents {
 		if doc.Domain == nil {
-			name := strings.TrimSuffix(doc.Path, path.Ext(doc.Path))
+			name := printable(strings.TrimSuffix(doc.Path, path.Ext(doc.Path)))
 			items = append(items, dutiesOf(&corpus.Domain{Name: name, First: doc, Documents: []*corpus.Document{doc}})...)
 		}
 	}
@@ -53,22 +54,59 @@ func dutiesIn(d *corpus.Domain, doc *corpus.Document) []*Item {
 		skipped[t.Table] = true
 	}
 	var items []*Item
-	for _, b := range doc.Blocks {
+	for i, b := range doc.Blocks {
 		if b.Kind == parse.HeadingBlock || b.Quote > 0 || b.Generated || skipped[b.Table] || !dutyWord.MatchString(b.Prose.Text) {
 			continue
 		}
 		own := ownWords(b.Prose)
 		for _, s := range b.Prose.Sentences() {
-			text := source.OneLine(b.Prose.Text[s.Start:s.End])
-			// Questions don't count, and neither do labels such as "Must have".
-			if !dutyWord.MatchString(own[s.Start:s.End]) || strings.HasSuffix(text, "?") || strings.Count(text, " ") < 2 {
+			if !dutyWord.MatchString(own[s.Start:s.End]) {
 				continue
 			}
-			items = append(items, &Item{
-				Kind: Duty, Domain: d, Document: doc, Text: text, Principles: principlesAround(doc, b, s),
-				Sources: []Source{{doc.Path, doc.File.Line(b.Prose.Span(s.Start, s.Start+1).Start)}},
-				stem:    strings.ToLower(text), words: partsOf(b.Prose, s.Start, s.End),
-			})
+			item := newDuty(d, doc, b, s)
+			if listed := completions(item, doc.Blocks[i:]); len(listed) > 0 {
+				items = append(items, listed...)
+			} else if !strings.HasSuffix(item.Text, "?") && strings.Count(item.Text, " ") >= 2 { // not a question or a label
+				items = append(items, item)
+			}
+		}
+	}
+	return items
+}
+
+func newDuty(d *corpus.Domain, doc *corpus.Document, b *parse.Block, s parse.Range) *Item {
+	text := source.OneLine(b.Prose.Text[s.Start:s.End])
+	return &Item{
+		Kind: Duty, Domain: d, Document: doc, Text: text, Principles: principlesAround(doc, b, s),
+		Sources: []Source{{doc.Path, doc.File.Line(b.Prose.Span(s.Start, s.Start+1).Start)}},
+		stem:    strings.ToLower(text), words: partsOf(b.Prose, s.Start, s.End),
+	}
+}
+
+// completions returns a duty for each list entry after a lead such as "Every service must:".
+// blocks starts with the block of the lead. An entry with its own "must" is a duty by itself.
+func completions(lead *Item, blocks []*parse.Block) []*Item {
+	const longest = 300 // bytes; each entry repeats the lead
+	if !strings.HasSuffix(lead.Text, ":") || len(lead.Text) > longest {
+		return nil
+	}
+	if len(blocks) < 2 || strings.Count(lead.Document.File.Slice(source.Span{Start: blocks[0].Span.End, End: blocks[1].Span.Start}), "\n") > 2 {
+		return nil // something else comes first, such as an example
+	}
+	depth := 1
+	if blocks[0].Item != nil {
+		depth += blocks[0].Item.Depth
+	}
+	var items []*Item
+	for _, b := range blocks[1:] {
+		if b.Item == nil || b.Item.Depth < depth {
+			break
+		}
+		if b.Item.Depth == depth && b.Item.Block == b && b.Quote == 0 && !dutyWord.MatchString(ownWords(b.Prose)) {
+			item := newDuty(lead.Domain, lead.Document, b, parse.Range{End: len(b.Prose.Text)})
+			item.Text, item.stem = lead.Text+" "+item.Text, item.stem+" "+lead.stem
+			item.words = slices.Concat(lead.words, []part{{text: " "}}, item.words)
+			items = append(items, item)
 		}
 	}
 	return items

@@ -34,7 +34,7 @@ func (m markup) parts(parts []part) string {
 			b.WriteString(parse.Escape(p.text))
 		}
 	}
-	return strings.TrimSpace(b.String())
+	return strings.TrimSpace(printable(b.String()))
 }
 
 // destination returns a path as the destination of a Markdown link.
@@ -44,7 +44,7 @@ func destination(path string) string {
 
 // codeSpan returns a text between as many backticks as it needs.
 func codeSpan(code string) string {
-	fence := "`"
+	code, fence := printable(code), "`"
 	for strings.Contains(code, fence) {
 		fence += "`"
 	}

@@ -223,7 +223,7 @@ func TestCSVIsRead(t *testing.T) {
 // the cell before one.
 func TestNeutral(t *testing.T) {
 	for cell, want := range map[string]string{
-		"": "", "a=1": "a=1", " =1": " =1", "=1": "'=1", "+1": "'+1", "-1": "'-1", "@a": "'@a", "\tx": "'\tx", "\rx": "'\rx", "\nx": "'\nx", "'=1": "'=1",
+		"": "", "a=1": "a=1", " =1": " =1", "=1": "'=1", "+1": "'+1", "-1": "'-1", "@a": "'@a", "\tx": "' x", "\rx": "' x", "\nx": "' x", "'=1": "'=1",
 	} {
 		if got := neutral(cell); got != want {
 			t.Errorf("%q: got %q, want %q", cell, got, want)

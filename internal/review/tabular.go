@@ -130,7 +130,7 @@ func principleCell(principles []*corpus.Principle) string {
 // neutral keeps a spreadsheet from reading a cell as a formula.
 func neutral(cell string) string {
 	if cell != "" && strings.ContainsRune("=+-@\t\r\n", rune(cell[0])) {
-		return "'" + cell
+		cell = "'" + cell
 	}
-	return cell
+	return printable(cell)
 }
