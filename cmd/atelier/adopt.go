@@ -124,13 +124,13 @@ func proposeConfig(c *corpus.Corpus) []byte {
 var ruleHeading = regexp.MustCompile(`^([A-Z][A-Z0-9]*-[0-9]+)[.:]? +\S`)
 
 // ownIDs finds the files that define rules, and returns their paths by the first id in each.
-// A prefix must belong to one file, which must number two rules consecutively. This excludes
+// A prefix must belong to one file, which must have two consecutive or zero-padded ids. This excludes
 // headings such as "UTF-8 and UTF-16", and series with one document per number.
 func ownIDs(c *corpus.Corpus) map[string]string {
 	type series struct {
-		first, path         string
-		last                int
-		consecutive, shared bool
+		first, path      string
+		last             int
+		numbered, shared bool
 	}
 	byPrefix := map[string]*series{}
 	for _, d := range c.Documents {
@@ -144,7 +144,7 @@ func ownIDs(c *corpus.Corpus) map[string]string {
 				continue
 			}
 			if s := byPrefix[id.Prefix]; s != nil {
-				s.consecutive = s.consecutive || id.Number == s.last+1
+				s.numbered = s.numbered || id.Number == s.last+1 || strings.Contains(s.first, "-0")
 				s.shared = s.shared || s.path != d.Path
 				s.last = id.Number
 			} else {
@@ -154,7 +154,7 @@ func ownIDs(c *corpus.Corpus) map[string]string {
 	}
 	paths, prefixes := map[string]string{}, map[string]int{}
 	for _, s := range byPrefix {
-		if s.consecutive && !s.shared {
+		if s.numbered && !s.shared {
 			paths[s.first] = s.path
 			prefixes[s.path]++
 		}
