@@ -102,7 +102,7 @@ func principles(c *corpus.Corpus) string {
 	fmt.Fprintf(&b, "\n\n%s of %s", source.Count(mappings, "principle"), source.Count(len(domains), "domain"))
 	if len(cols) > 0 {
 		fmt.Fprintf(&b, ", each traced to the core principles it derives from: %s.\n", source.Count(mappings, "mapping"))
-		b.WriteString("● marks the primary core principle, and ○ marks the others.\n")
+		b.WriteString("● is the primary core of a principle, ○ another one that it derives from.\n")
 	} else {
 		b.WriteString(".\n")
 	}

@@ -69,7 +69,7 @@ func TestPrinciples(t *testing.T) {
 	want := `
 
 3 principles of 2 domains, each traced to the core principles it derives from: 3 mappings.
-● marks the primary core principle, and ○ marks the others.
+● is the primary core of a principle, ○ another one that it derives from.
 
 ### Zeta
 
