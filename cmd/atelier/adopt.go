@@ -99,8 +99,7 @@ func (a *app) firstSteps(c *corpus.Corpus, hasFindings bool) {
 func proposeConfig(c *corpus.Corpus) []byte {
 	defined := ownIDs(c)
 	if len(defined) == 0 {
-		return []byte("# atelier checks the Markdown files in this folder and its subfolders.\n" +
-			"# All settings are optional. To list them, run \"atelier config\".\n")
+		return []byte("# Check all Markdown files, even after somebody adds a folder of principles.\npages: \"**/*.md\"\n")
 	}
 	ids := slices.Sorted(maps.Keys(defined))
 	folder, files := path.Dir(defined[ids[0]]), "*.md"

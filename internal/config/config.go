@@ -187,9 +187,11 @@ func Default() *Config {
 }
 
 // HasLayout reports whether the configuration file says where the documents of a corpus are.
+// Asking for all pages doesn't say that.
 func (c *Config) HasLayout() bool {
-	return slices.ContainsFunc([]string{"collections", "principles", "pages", "manifest", "roadmap", "phase"},
-		func(key string) bool { return c.Origins[key] != "" })
+	isSet := func(key string) bool { return c.Origins[key] != "" }
+	return slices.ContainsFunc([]string{"collections", "principles", "manifest", "roadmap", "phase"}, isSet) ||
+		isSet("pages") && !slices.Equal(c.Pages, []string{"**/*.md"})
 }
 
 // UsePlain configures a tree that isn't a corpus. All its Markdown files are documents,
