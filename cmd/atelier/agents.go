@@ -100,6 +100,9 @@ func (a *app) syncAgents(ctx context.Context, checkOnly bool) error {
 	}
 	for n := range files { // first, so that nothing is written if one file has wrong markers
 		f := &files[n]
+		if err := refuseLinks(path.Dir(f.name)); err != nil {
+			return err
+		}
 		if f.old, err = contentOf(here.FS(), f.name); err != nil {
 			return fmt.Errorf("cannot read %s: %w", f.name, reason(err))
 		}

@@ -128,6 +128,11 @@ func (a *app) openRoot() (*opened, error) {
 }
 
 func (a *app) openRootAt(dir string) (*opened, error) {
+	if link, top := untrustedLink(a.root); link != "" { // a pull request can replace the folder that CI names
+		if _, inside := below(top, dir); !inside {
+			return nil, fmt.Errorf("the symbolic link %s leads out of the repository; if you trust it, pass its target to -C", link)
+		}
+	}
 	root, err := os.OpenRoot(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

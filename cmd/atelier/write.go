@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -76,6 +77,15 @@ func outputPlace(name string) error {
 // refuseLinks returns an error if an output path goes through a symbolic link in a repository
 // or corpus. A pull request can add such a link, and CI would then overwrite its target.
 func refuseLinks(name string) error {
+	if link, _ := untrustedLink(name); link != "" {
+		return fmt.Errorf("cannot write through the symbolic link %s; remove the link, or use the path that it points to", link)
+	}
+	return nil
+}
+
+// untrustedLink returns the first symbolic link in a path that is inside a repository or corpus,
+// and the top folder of that repository or corpus. Without such a link, both are empty.
+func untrustedLink(name string) (link, top string) {
 	for end := 1; end <= len(name); end++ {
 		if end < len(name) && !os.IsPathSeparator(name[end]) {
 			continue
@@ -84,11 +94,12 @@ func refuseLinks(name string) error {
 		if info, err := os.Lstat(link); err != nil || info.Mode()&fs.ModeSymlink == 0 {
 			continue
 		}
-		if dir := realPath(filepath.Dir(link)); upward(dir, holdsGit) != "" || upward(dir, isCorpus) != "" {
-			return fmt.Errorf("cannot write through the symbolic link %s; remove the link, or use the path that it points to", link)
+		dir := realPath(filepath.Dir(link))
+		if top := cmp.Or(upward(dir, holdsGit), upward(dir, isCorpus)); top != "" {
+			return link, top
 		}
 	}
-	return nil
+	return "", ""
 }
 
 // spares returns an error if an output file would overwrite a file of the corpus.

@@ -16,5 +16,5 @@ jobs:
           go-version: stable
           cache: false
       # This line installs atelier.
-      - run: git clone --quiet --depth 1 https://HOST/OWNER/atelier .atelier && GOWORK=off go -C .atelier install ./cmd/atelier
+      - run: rm -rf .atelier && git clone --quiet --depth 1 https://HOST/OWNER/atelier .atelier && GOWORK=off go -C .atelier install ./cmd/atelier
       - run: atelier check --format github
