@@ -174,7 +174,7 @@ func withBlock(name string, old []byte, fresh string) ([]byte, error) {
 		return []byte(fresh), nil
 	}
 	_, text, _ := strings.Cut(fresh, agentsBegin)
-	text, _, _ = strings.Cut(text, agentsEnd)
+	text = text[:strings.LastIndex(text, agentsEnd)] // a title can contain an escaped marker
 	d := parse.Bytes(name, old)
 	for _, block := range d.Generated {
 		if block.Name == "agents" {

@@ -76,7 +76,7 @@ func staleRows(p *check.Pass, b *matrix.Block, domains map[string]*corpus.Domain
 func generatedUnknownBlock(p *check.Pass, d *corpus.Document) {
 	for _, g := range d.Document.Generated {
 		names := slices.Concat(matrix.Names, review.Names)
-		if !slices.Contains(names, g.Name) {
+		if !slices.Contains(names, g.Name) && g.Name != "agents" { // atelier agents sync writes and checks that one
 			p.Report(diag.At(d.File, spanOf(d.File, g.Begin.Span, g.Name), g.Name).
 				Say("unknown generated block “%s”%s", g.Name, orNearest(g.Name, names)).Help("use %s", source.List(names, "or")))
 		}
