@@ -203,8 +203,8 @@ func (schema field) typeOf(f field) string {
 		return fmt.Sprint("always ", f.Const)
 	case f.Enum != nil:
 		return "one of `" + strings.Join(f.Enum, "`, `") + "`"
-	case f.Items != nil && f.Items.Items != nil:
-		return "array of arrays of " + schema.typeOf(*f.Items.Items) + "s"
+	case f.Items != nil && schema.resolve(*f.Items).Items != nil:
+		return "array of arrays of " + schema.typeOf(*schema.resolve(*f.Items).Items) + "s"
 	case f.Items != nil:
 		return "array of " + schema.typeOf(*f.Items) + "s"
 	case f.Properties != nil:
