@@ -17,7 +17,7 @@ func newBaseline(a *app) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "baseline",
 		Short: "Accept the current findings, so that only new ones fail the check",
-		Long: `Use a baseline to start with documents that have many findings. "write" records
+		Long: `Use a baseline if your documents already have many findings. "write" records
 all current errors and warnings in a file. Commit this file. After that,
 "atelier check" fails only for new findings.
 

@@ -93,7 +93,7 @@ func newNewDomain(a *app) *cobra.Command {
 	var title string
 	c := &cobra.Command{
 		Use:   "domain NAME [PRINCIPLE…]",
-		Short: "Create a domain with these principles",
+		Short: "Create a domain and its principles",
 		Long: `Creates first-principles.md with a heading for each principle, and adds the file
 to the manifest. NAME is a folder in domains/, or a path such as
 languages/elixir.`,
