@@ -117,7 +117,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 		t.Groups = append(t.Groups, g)
 	}
 	if languages > 0 {
-		t.Note, t.All = count(languages, "rule")+" for languages aren't in this table.", relative(page, s.corpus.CoveragePage(), "")
+		t.Note, t.All = "This table omits "+count(languages, "language-specific rule")+".", relative(page, s.corpus.CoveragePage(), "")
 	}
 	return t
 }

@@ -200,7 +200,7 @@ func TestCoresAreNotStarved(t *testing.T) {
 
 // TestMatrixSaysWhatItLeavesOut checks that the matrix explains why its count differs from the home page's.
 func TestMatrixSaysWhatItLeavesOut(t *testing.T) {
-	const page, out = "matrix/principles-matrix.html", "for languages aren't in this table."
+	const page, out = "matrix/principles-matrix.html", "This table omits"
 	if text := textOf(pageOf(t, ownSite(t), page)); !strings.Contains(text, "32 rules "+out) {
 		t.Error("the matrix does not say that languages are left out")
 	}

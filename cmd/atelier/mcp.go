@@ -94,7 +94,7 @@ func (a *app) principlesFor(ctx context.Context, paths []string) (string, error)
 	}
 	defer o.close()
 	patterns, _ := review.Patterns(o.corpus, review.Items(o.corpus))
-	return cmp.Or(principleLines(review.BreachedBy(patterns, paths)), "No pattern applies. Pass a diff, or the paths of source files."), nil
+	return cmp.Or(principleLines(review.BreachedBy(patterns, paths)), "No principles found for these paths. Pass a diff, or the paths of source files."), nil
 }
 
 func principleLines(principles []*corpus.Principle) string {
