@@ -99,7 +99,7 @@ func (a *app) firstSteps(c *corpus.Corpus, hasFindings bool) {
 func proposeConfig(c *corpus.Corpus) []byte {
 	defined := ownIDs(c)
 	if len(defined) == 0 {
-		return []byte("# Check all Markdown files, even after somebody adds a folder of principles.\npages: \"**/*.md\"\n")
+		return []byte("# Check all Markdown files, except those of a separate corpus in a subfolder.\npages: \"**/*.md\"\n")
 	}
 	ids := slices.Sorted(maps.Keys(defined))
 	folder, files := path.Dir(defined[ids[0]]), "*.md"

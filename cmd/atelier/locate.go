@@ -153,7 +153,7 @@ func corporaBelow(dir string, files []string) []string {
 func (a *app) explainPlain(dir string, cfg *config.Config) {
 	a.plainOnce.Do(func() {
 		for _, folder := range cfg.Corpora {
-			a.note("Skipping %s, which is a separate corpus. To check it, run atelier check -C %[1]s", fromHere(dir, folder))
+			a.note("Skipping %s, which is a separate corpus. To use it, add -C %[1]s", fromHere(dir, folder))
 		}
 		if cfg.Plain && cfg.File == "" && len(cfg.Corpora) == 0 {
 			a.note("Reading all Markdown files. %s", nextStep(dir, cfg))
@@ -211,5 +211,5 @@ func (o *opened) withoutCorpus() (*opened, error) {
 	if corpora := o.corpus.Config.Corpora; len(corpora) > 0 {
 		return nil, fmt.Errorf("%s has no corpus of principles, but %s does: name it with -C", o.dir, fromHere(o.dir, corpora[0]))
 	}
-	return nil, fmt.Errorf("%s has no corpus of principles yet: start one with atelier init", o.dir)
+	return nil, fmt.Errorf("%s has no corpus of principles yet: start one with atelier init principles", o.dir)
 }

@@ -58,6 +58,9 @@ With --ci, init writes only a file that runs "atelier check" in CI.`,
 			}
 			defer func() { _ = root.Close() }()
 			before, unread := a.configOf(cmd.Context(), dir, root)
+			if unread == nil && before.Plain && before.Origins["pages"] != "" {
+				return fmt.Errorf("%s already has a configuration for its documents; to add principles, run atelier init %s", dir, filepath.Join(dir, "principles"))
+			}
 			files := draftCorpus()
 			if _, err := root.Lstat(draftGitIgnore.path); errors.Is(err, fs.ErrNotExist) {
 				files = append(files, draftGitIgnore)
