@@ -63,3 +63,17 @@ func (a *app) createCI(ctx context.Context, service string) error {
 	a.note("next: %s", file.next)
 	return nil
 }
+
+// warnIfCISkips warns if the repository had a CI job before it had the corpus in dir.
+func (a *app) warnIfCISkips(dir string) {
+	top, folder := repositoryOf(dir)
+	if top == "" || folder == "" {
+		return
+	}
+	for _, file := range ciFiles {
+		if _, err := os.Lstat(filepath.Join(top, file.path)); err == nil {
+			a.warn("this is a separate corpus; make sure that your CI job also runs atelier check -C %s", strings.TrimSuffix(folder, "/"))
+			return
+		}
+	}
+}

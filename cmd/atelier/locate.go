@@ -153,20 +153,16 @@ func corporaBelow(dir string, files []string) []string {
 func (a *app) explainPlain(dir string, cfg *config.Config) {
 	a.plainOnce.Do(func() {
 		for _, folder := range cfg.Corpora {
-			a.note("Skipping %s, which is a separate corpus. To use it, add -C %[1]s", fromHere(dir, folder))
+			a.note("Skipping %s, which is a separate corpus. To use it, run the command again with -C %[1]s", fromHere(dir, folder))
 		}
 		if cfg.Plain && cfg.File == "" && len(cfg.Corpora) == 0 {
-			a.note("Reading all Markdown files. %s", nextStep(dir, cfg))
+			a.note("Reading all Markdown files. %s", nextStep(cfg))
 		}
 	})
 }
 
 // nextStep is what to do in a folder of plain Markdown to get a corpus.
-func nextStep(dir string, cfg *config.Config) string {
-	if len(cfg.Corpora) > 0 {
-		folder := fromHere(dir, cfg.Corpora[0])
-		return fmt.Sprintf("To check the principles in %s, run atelier check -C %s", folder, folder)
-	}
+func nextStep(cfg *config.Config) string {
 	if cfg.Lists(".") {
 		return "To create a configuration and a baseline, run atelier adopt"
 	}

@@ -71,6 +71,7 @@ With --ci, init writes only a file that runs "atelier check" in CI.`,
 			if unread == nil && before.Plain && before.Lists(".") {
 				a.note(`from now on atelier reads only the corpus; to keep checking all other Markdown files, add collections: ["**/*.md"] to %s`, path.Join(filepath.ToSlash(dir), config.FileName))
 			}
+			a.warnIfCISkips(dir)
 			a.note(`next: atelier new domain NAME "Title of a Principle"%s`, at(dir))
 			return nil
 		},

@@ -194,8 +194,11 @@ func (a *app) loadWith(ctx context.Context, loader *corpus.Loader, dir string, r
 		return ignored
 	}
 	c, err := loader.Load(ctx, source.RootFS(root), cfg)
+	if errors.Is(err, corpus.ErrNoDocuments) && cfg.Plain && len(cfg.Corpora) > 0 {
+		return nil, fmt.Errorf("no documents found in %s, except for the separate corpus in %s; run the command again with -C %[2]s", dir, fromHere(dir, cfg.Corpora[0]))
+	}
 	if errors.Is(err, corpus.ErrNoDocuments) && cfg.Plain {
-		return nil, fmt.Errorf("no documents found in %s: it has no Markdown files that git doesn't ignore. %s", dir, nextStep(dir, cfg))
+		return nil, fmt.Errorf("no documents found in %s: it has no Markdown files that git doesn't ignore. %s", dir, nextStep(cfg))
 	}
 	if errors.Is(err, corpus.ErrNoDocuments) {
 		return nil, fmt.Errorf(`no documents found in %s: nothing matches %s. To read all Markdown files, add collections: ["**/*.md"] to %s`,
