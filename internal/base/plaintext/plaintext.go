@@ -26,6 +26,17 @@ func OneLine(text string) string {
 	return strings.Join(strings.Fields(text), " ")
 }
 
+// SkipASCII returns the rest of a text from its first character that isn't ASCII, or "".
+func SkipASCII(text string) string {
+	for len(text) >= 8 && text[0]|text[1]|text[2]|text[3]|text[4]|text[5]|text[6]|text[7] < utf8.RuneSelf {
+		text = text[8:]
+	}
+	for text != "" && text[0] < utf8.RuneSelf {
+		text = text[1:]
+	}
+	return text
+}
+
 // Count returns a number with its noun: "1 item", "12 items".
 func Count(n int, noun string) string {
 	if n == 1 {

@@ -3,10 +3,10 @@ package rules
 import (
 	"regexp"
 	"slices"
-	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
@@ -76,7 +76,7 @@ var invisibleCharacter = regexp.MustCompile(`[[:alnum:]]([\x{AD}\x{200B}-\x{200F
 func invisibleCharacters(p *check.Pass, d *corpus.Document) {
 	for _, b := range d.Blocks {
 		text := b.Prose.Text
-		if b.Generated || !strings.ContainsFunc(text, isFormatCharacter) {
+		if b.Generated || !hasFormatCharacter(text) {
 			continue
 		}
 		if at := invisibleCharacter.FindStringSubmatchIndex(text); at != nil {
@@ -89,4 +89,15 @@ func invisibleCharacters(p *check.Pass, d *corpus.Document) {
 	}
 }
 
-func isFormatCharacter(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(unicode.Cf, r) }
+// hasFormatCharacter reports whether a text has a character of Unicode's category Cf.
+func hasFormatCharacter(text string) bool {
+	for text != "" {
+		text = plaintext.SkipASCII(text)
+		r, size := utf8.DecodeRuneInString(text)
+		if unicode.Is(unicode.Cf, r) {
+			return true
+		}
+		text = text[size:]
+	}
+	return false
+}
