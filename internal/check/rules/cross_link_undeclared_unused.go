@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -20,7 +21,7 @@ func undeclaredDomains(p *check.Pass, d *corpus.Document) {
 	domain := d.Domain
 	declared := map[string]bool{domain.Path: true}
 	for _, ref := range relationReferences(d) {
-		for _, name := range linkedPaths(ref) {
+		for name := range linkedPaths(ref) {
 			declared[p.Corpus.DomainFolder(name)] = true
 		}
 	}
@@ -80,7 +81,7 @@ func outwardLinks(c *corpus.Corpus, d *corpus.Document) []*corpus.Reference {
 	for _, ref := range d.References {
 		inBody := !ref.Generated && ref.Role != corpus.InHeader && ref.Role != corpus.InRelation
 		hasTarget := ref.Status == corpus.Resolved || ref.Status == corpus.Planned
-		if !inBody || !hasTarget || len(linkedPaths(ref)) == 0 {
+		if !inBody || !hasTarget || !linksToPath(ref) {
 			continue
 		}
 		if folder := c.DomainFolder(ref.Path); folder != "" && folder != d.Domain.Path {
@@ -110,12 +111,7 @@ func unusedCrossLinks(p *check.Pass, d *corpus.Document) {
 	if len(d.Header.CrossLinks) == 0 {
 		return
 	}
-	used := newLinkSet()
-	for _, ref := range d.References {
-		if !ref.Generated && ref.Role != corpus.InHeader {
-			used.add(ref)
-		}
-	}
+	used := newLinkSet(pathsOutside(d, corpus.InHeader))
 	seen := map[linkKey]bool{}
 	for _, l := range d.Header.CrossLinks {
 		ref := d.Reference(l.Mention)
@@ -139,13 +135,8 @@ func unusedRelations(p *check.Pass, d *corpus.Document) {
 		return
 	}
 	used := map[string]bool{}
-	for _, ref := range d.References {
-		if ref.Generated || ref.Role == corpus.InRelation {
-			continue
-		}
-		for _, name := range linkedPaths(ref) {
-			used[p.Corpus.DomainFolder(name)] = true
-		}
+	for name := range pathsOutside(d, corpus.InRelation) {
+		used[p.Corpus.DomainFolder(name)] = true
 	}
 	for _, derived := range domain.Documents { // the list may be the only place that declares their links
 		if derived.Kind != corpus.KindDerived {
@@ -174,7 +165,21 @@ func unusedRelations(p *check.Pass, d *corpus.Document) {
 }
 
 func usesAnyDomain(c *corpus.Corpus, ref *corpus.Reference, used map[string]bool) bool {
-	return slices.ContainsFunc(linkedPaths(ref), func(name string) bool { return used[c.DomainFolder(name)] })
+	return slices.ContainsFunc(slices.Collect(linkedPaths(ref)), func(name string) bool { return used[c.DomainFolder(name)] })
+}
+
+// pathsOutside returns the paths that a document links to, except in generated blocks and in the places with a role.
+func pathsOutside(d *corpus.Document, role corpus.Role) map[string]bool {
+	paths := map[string]bool{}
+	for _, ref := range d.References {
+		if ref.Generated || ref.Role == role {
+			continue
+		}
+		for name := range linkedPaths(ref) {
+			paths[name] = true
+		}
+	}
+	return paths
 }
 
 // acknowledged reports whether an entry belongs to an acknowledged back-link. Such an entry
@@ -201,19 +206,22 @@ func keyOf(name string) linkKey {
 // folder returns the key of the folder above, or "".
 func (k linkKey) folder() linkKey { return k[:max(0, strings.LastIndexByte(string(k), '/'))] }
 
-// linkedPaths returns the target of a reference and, if it has a typo, the intended target.
-func linkedPaths(ref *corpus.Reference) []string {
+// linksToPath reports whether a reference names a document or a domain by its path.
+func linksToPath(ref *corpus.Reference) bool {
 	switch ref.Kind {
 	case corpus.ToCore, corpus.ToAntiPattern, corpus.ToID:
-		return nil
+		return false
 	}
-	if ref.Path == "" || ref.Asset || ref.Status == corpus.External {
-		return nil
+	return ref.Path != "" && !ref.Asset && ref.Status != corpus.External
+}
+
+// linkedPaths yields the target of a reference and, if it has a typo, the intended target.
+func linkedPaths(ref *corpus.Reference) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		if linksToPath(ref) && yield(ref.Path) && ref.Status == corpus.Dangling && strings.Contains(ref.Suggestion, "/") {
+			yield(ref.Suggestion)
+		}
 	}
-	if ref.Status == corpus.Dangling && ref.Suggestion != "" && strings.Contains(ref.Suggestion, "/") {
-		return []string{ref.Path, ref.Suggestion}
-	}
-	return []string{ref.Path}
 }
 
 // namesDomain reports whether a reference names a whole domain.
@@ -229,25 +237,23 @@ type linkSet struct {
 	documents, folders map[linkKey]bool
 }
 
-func newLinkSet() *linkSet {
-	return &linkSet{documents: map[linkKey]bool{}, folders: map[linkKey]bool{}}
-}
-
-func (s *linkSet) add(ref *corpus.Reference) {
-	for _, name := range linkedPaths(ref) {
+func newLinkSet(paths map[string]bool) *linkSet {
+	s := &linkSet{documents: map[linkKey]bool{}, folders: map[linkKey]bool{}}
+	for name := range paths {
 		key := keyOf(name)
 		s.documents[key] = true
 		for dir := key.folder(); dir != ""; dir = dir.folder() {
 			s.folders[dir] = true
 		}
 	}
+	return s
 }
 
 // uses reports whether the set contains the target of a declared link. A link to any
 // document of a domain uses that domain.
 func (s *linkSet) uses(c *corpus.Corpus, declared *corpus.Reference) bool {
 	whole := namesDomain(c, declared)
-	for _, name := range linkedPaths(declared) {
+	for name := range linkedPaths(declared) {
 		if key := keyOf(name); s.documents[key] || (whole && s.folders[key]) {
 			return true
 		}
@@ -262,7 +268,7 @@ type declaration struct {
 
 func (s *declaration) add(c *corpus.Corpus, ref *corpus.Reference) {
 	whole := namesDomain(c, ref)
-	for _, name := range linkedPaths(ref) {
+	for name := range linkedPaths(ref) {
 		s.documents[keyOf(name)] = true
 		if whole {
 			s.domains[keyOf(name)] = true
