@@ -5,7 +5,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"atelier/internal/base/fuzzy"
@@ -27,13 +26,17 @@ type tableCell struct {
 	table  *corpus.Table
 	row    *parse.Row
 	column *corpus.Column
+	text   string // with single spaces
 }
 
-func (c *tableCell) text() string { return plaintext.OneLine(c.Prose.Text) }
+// cell returns a block of a row as a cell in a column of the table's schema.
+func (t *tableChecks) cell(b *parse.Block, table *corpus.Table, row *parse.Row, column *corpus.Column) *tableCell {
+	return &tableCell{Block: b, checks: t, table: table, row: row, column: column, text: plaintext.OneLine(b.Prose.Text)}
+}
 
 // check returns the finding for an invalid cell, or nil.
 func (c *tableCell) check() *diag.Diagnostic {
-	text := c.text()
+	text := c.text
 	if c.valid() || (text == "" && !c.column.Filled) {
 		return nil
 	}
@@ -49,7 +52,7 @@ func (c *tableCell) check() *diag.Diagnostic {
 
 // explain adds what the cell was probably meant to name, and where else the mistake can be.
 func (c *tableCell) explain(found *diag.Diagnostic) {
-	text := c.text()
+	text := c.text
 	switch c.column.Type {
 	case corpus.OwnPrinciple, corpus.Breached:
 		c.explainPrinciple(found)
@@ -94,7 +97,7 @@ func (c *tableCell) suggest(found *diag.Diagnostic, right string, safe bool) {
 // explainPrinciple suggests the principle with the title in the cell.
 func (c *tableCell) explainPrinciple(found *diag.Diagnostic) {
 	d := c.table.Document.Domain
-	title := c.text()
+	title := c.text
 	if len(c.Mentions) > 0 && c.Mentions[0].Start == 0 {
 		title = c.Mentions[0].After()
 	}
@@ -114,7 +117,7 @@ func atPrinciple(p *corpus.Principle) diag.Related {
 // explainDocument suggests a document that the manifest doesn't list, and that has the title of the row or a
 // path that differs only in case.
 func (c *tableCell) explainDocument(found *diag.Diagnostic) {
-	listed, title := corpus.DocumentPath(c.text()), c.table.Text(c.row, "Title")
+	listed, title := corpus.DocumentPath(c.text), c.table.Text(c.row, "Title")
 	found.Paths = []string{listed}
 	if command := generatingCommand(c.checks.corpus.Config, listed); command != "" {
 		found.Hint, found.Tier = "run "+command+" to create it", diag.TierLinks // the command must be able to run
@@ -164,7 +167,7 @@ func (c *tableCell) empty(found *diag.Diagnostic) {
 
 // valid reports whether the cell has a value of the type of its column.
 func (c *tableCell) valid() bool {
-	text := c.text()
+	text := c.text
 	switch c.column.Type {
 	case corpus.OwnPrinciple:
 		return c.names(func(ref *corpus.Reference) bool { return ref.Principle != nil && ref.Domain == c.table.Document.Domain })
@@ -267,13 +270,13 @@ func (c *tableCell) wrong() string {
 	return "isn't a principle"
 }
 
-// values returns the keys of a cell in a unique column. Each key includes its scope.
+// values returns the keys of a cell in a unique column.
 func (c *tableCell) values() []string {
-	switch text := c.text(); c.column.Type {
+	switch text := c.text; c.column.Type {
 	case corpus.OwnPrinciple:
 		for _, m := range c.Mentions {
 			if m.Kind == parse.PrincipleMention {
-				return []string{c.table.Document.Path + " " + m.Text}
+				return []string{m.Text}
 			}
 		}
 		return nil
@@ -287,16 +290,16 @@ func (c *tableCell) values() []string {
 	case corpus.AntiPatternID:
 		return []string{text}
 	}
-	text := strings.TrimSuffix(c.text(), ".")
+	text := strings.TrimRight(strings.TrimSuffix(c.text, "."), " ")
 	if len(c.Prose.Code()) == 0 { // case matters in code
-		text = folded(text)
+		text = strings.ToLower(text)
 	}
-	return []string{c.table.Document.Path + ":" + strconv.Itoa(c.Table.Span.Start) + " " + text}
+	return []string{text}
 }
 
 // defined reports whether a table that atelier reads has the value of the cell.
 func (c *tableCell) defined() bool {
-	switch text := c.text(); c.column.Type {
+	switch text := c.text; c.column.Type {
 	case corpus.OwnPrinciple:
 		return c.names(func(ref *corpus.Reference) bool { return ref.Principle != nil && ref.Principle.Trace != nil })
 	case corpus.ListedDocument:

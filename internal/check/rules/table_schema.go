@@ -27,7 +27,7 @@ func fromSchema(p *check.Pass, d *corpus.Document) {
 type tableChecks struct {
 	corpus *corpus.Corpus
 	found  map[string][]*diag.Diagnostic // by the name of the rule
-	first  map[string]*tableCell         // the first cell with each unique value
+	first  map[uniqueValue]*tableCell    // the first cell with each unique value
 	*tableTargets
 }
 
@@ -45,7 +45,7 @@ type tableTargets struct {
 func checkTables(p *check.Pass, d *corpus.Document) *tableChecks {
 	t := &tableChecks{
 		corpus: p.Corpus, tableTargets: check.Shared(p, readTableTargets),
-		found: map[string][]*diag.Diagnostic{}, first: map[string]*tableCell{},
+		found: map[string][]*diag.Diagnostic{}, first: map[uniqueValue]*tableCell{},
 	}
 	t.document(d)
 	return t
@@ -85,10 +85,10 @@ func indexUnlisted(c *corpus.Corpus) map[string]*corpus.Summary {
 // registeredElsewhere returns the cell that first defines an id, if it is in another document.
 func (t *tableChecks) registeredElsewhere(cell *tableCell, id string) *tableCell {
 	d := cell.table.Document
-	if e := t.corpus.Entry(id); e != nil && e.Register.Document != d {
+	if e := t.corpus.Entry(id); cell.column.Type == corpus.RegisterID && e != nil && e.Register.Document != d {
 		return &tableCell{Block: e.Cells[0], table: e.Register.Table, row: e.Row}
 	}
-	if a := t.corpus.AntiPattern(id); a != nil && a.Document != d {
+	if a := t.corpus.AntiPattern(id); cell.column.Type == corpus.AntiPatternID && a != nil && a.Document != d {
 		return &tableCell{Block: a.Cells[0], table: a.Table, row: a.Row}
 	}
 	return nil
@@ -201,7 +201,7 @@ func (t *tableChecks) resemblesSchema(table *corpus.Table) bool {
 	}
 	values := false
 	for _, row := range table.Rows {
-		cell := &tableCell{Block: row.Cells[0], checks: t, table: table, row: row, column: &s.Columns[0]}
+		cell := t.cell(row.Cells[0], table, row, &s.Columns[0])
 		if cell.defined() {
 			return false
 		}
@@ -260,8 +260,8 @@ func (t *tableChecks) allCellsValid(table *corpus.Table, at int, column *corpus.
 		if at >= len(row.Cells) || column.Type == corpus.Text {
 			return false
 		}
-		cell := &tableCell{Block: row.Cells[at], checks: t, table: table, row: row, column: column}
-		text := cell.text()
+		cell := t.cell(row.Cells[at], table, row, column)
+		text := cell.text
 		if text != "" && !cell.valid() {
 			return false
 		}
@@ -276,10 +276,11 @@ func (t *tableChecks) allCellsValid(table *corpus.Table, at int, column *corpus.
 // row checks the cells of a row.
 func (t *tableChecks) row(table *corpus.Table, row *parse.Row) {
 	for i := range table.Schema.Columns {
-		cell := &tableCell{checks: t, table: table, row: row, column: &table.Schema.Columns[i]}
-		if cell.Block = table.Cell(row, cell.column.Name); cell.Block == nil {
+		block := table.Cell(row, table.Schema.Columns[i].Name)
+		if block == nil {
 			continue
 		}
+		cell := t.cell(block, table, row, &table.Schema.Columns[i])
 		if found := cell.check(); found != nil && cell.column.Rule != "" {
 			t.report(cell.column.Rule, found)
 			if i == 0 {
@@ -292,16 +293,26 @@ func (t *tableChecks) row(table *corpus.Table, row *parse.Row) {
 	}
 }
 
+// A uniqueValue may occur only once in a document. Free text may occur once in each table.
+type uniqueValue struct {
+	table *corpus.Table // nil for an id or a path
+	text  string
+}
+
 // unique reports a cell with the value of an earlier one.
 func (t *tableChecks) unique(cell *tableCell) {
-	for _, value := range cell.values() {
-		first := cmp.Or(t.registeredElsewhere(cell, value), t.first[value])
+	for _, text := range cell.values() {
+		value := uniqueValue{text: text}
+		if cell.column.Type == corpus.Text {
+			value.table = cell.table
+		}
+		first := cmp.Or(t.registeredElsewhere(cell, text), t.first[value])
 		if first == nil {
 			t.first[value] = cell
 			continue
 		}
 		d, s := cell.table.Document, cell.table.Schema
-		found := diag.At(d.File, cellSpan(cell.Block), cell.text()).Say("%s has two rows in the %s", inQuotes(cell.text()), s.Title).
+		found := diag.At(d.File, cellSpan(cell.Block), cell.text).Say("%s has two rows in the %s", inQuotes(cell.text), s.Title).
 			Help("remove or correct one of the rows").See(first.table.Document.File, cellSpan(first.Block), "the first row")
 		if d == first.table.Document && sameRow(d.File, first.row, cell.row) {
 			found.Help("remove the duplicate row").Correct("remove the row", rowLine(d.File, cell.row), "")
