@@ -13,14 +13,15 @@ import (
 )
 
 // grouped groups items by a key, in the order of their first items.
-func grouped[K comparable](items []*Item, key func(*Item) K) [][]*Item {
+func grouped[T any, K comparable](items []T, key func(T) K) [][]T {
 	places := map[K]int{}
-	var out [][]*Item
+	var out [][]T
 	for _, i := range items {
-		at, ok := places[key(i)]
+		k := key(i)
+		at, ok := places[k]
 		if !ok {
 			at = len(out)
-			places[key(i)] = at
+			places[k] = at
 			out = append(out, nil)
 		}
 		out[at] = append(out[at], i)

@@ -164,26 +164,19 @@ func (i *Item) key() string {
 // leading returns a violation's text before its parenthesis, without regard to case
 // and spaces.
 func leading(text string) string {
-	if i := strings.Index(text, " ("); i > 0 {
-		text = text[:i]
-	}
-	return strings.ToLower(plaintext.OneLine(text))
+	text, _, _ = strings.Cut(plaintext.OneLine(text), " (")
+	return strings.ToLower(text)
 }
 
 func newItem(c *corpus.Corpus, d *corpus.Domain, v *corpus.Violation) *Item {
 	primary, secondary := v.Breaches()
 	item := &Item{
-		Kind: Violation, Domain: d, Document: v.Document, Principles: primary, Secondary: secondary, Text: plaintext.OneLine(v.Text),
+		ID: rowID(c, d, v), Kind: Violation, Domain: d, Document: v.Document, Principles: primary, Secondary: secondary,
+		Text: plaintext.OneLine(v.Text), words: split(v.Text, v.Code, 0),
 		Sources: []Source{{v.Document.Path, v.Document.File.Line(v.Span.Start)}},
 	}
-	item.stem = leading(item.Text)
-	item.words = split(v.Text, v.Code, 0)
 	if item.AntiPattern = c.AntiPatternOf(v); item.AntiPattern != "" {
-		item.stem = strings.TrimPrefix(item.AntiPattern, d.Short+"-")
 		item.words = unlabeled(item.words, item.AntiPattern)
-	}
-	if item.ID = v.ID; v.ID == "" {
-		item.ID = item.defaultID()
 	}
 	return item
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
@@ -20,20 +21,33 @@ type Collision struct {
 // Both rows remain items, and one sign-off covers both.
 func Collisions(c *corpus.Corpus, d *corpus.Domain) []Collision {
 	var out []Collision
-	first, seen := map[string]*corpus.Violation{}, map[string]bool{}
-	for _, v := range violationsOf(d) {
-		if v.ID != "" {
+	unnamed := xslices.Filter(violationsOf(d), func(v *corpus.Violation) bool { return v.ID == "" })
+	for _, same := range grouped(unnamed, func(v *corpus.Violation) string { return rowID(c, d, v) }) {
+		if len(same) == 1 {
 			continue
 		}
-		row := newItem(c, d, v)
-		if first[row.ID] == nil {
-			first[row.ID] = v
-		} else if !seen[row.key()] {
-			out = append(out, Collision{row.ID, first[row.ID], v})
+		for _, rows := range grouped(same, func(v *corpus.Violation) string { return newItem(c, d, v).key() })[1:] {
+			out = append(out, Collision{rowID(c, d, same[0]), same[0], rows[0]})
 		}
-		seen[row.key()] = true
 	}
 	return out
+}
+
+// rowID returns the id of the item for a violation row.
+func rowID(c *corpus.Corpus, d *corpus.Domain, v *corpus.Violation) string {
+	if v.ID != "" {
+		return v.ID
+	}
+	primary, _ := v.Breaches()
+	return (&Item{Domain: d, Principles: primary, stem: rowStem(c, d, v)}).defaultID()
+}
+
+// rowStem returns what identifies a violation row within its principle.
+func rowStem(c *corpus.Corpus, d *corpus.Domain, v *corpus.Violation) string {
+	if id := c.AntiPatternOf(v); id != "" {
+		return strings.TrimPrefix(id, d.Short+"-")
+	}
+	return leading(v.Text)
 }
 
 // isNamed reports whether the id comes from an Id column.
