@@ -48,17 +48,6 @@ func domainDefinitions(d *corpus.Domain) *definitionSet {
 	return &definitionSet{d.First.File, d, d.First.Outline().Principles}
 }
 
-// citedDefinitionSets returns the domains whose principles a document cites.
-func citedDefinitionSets(d *corpus.Document) map[*corpus.Domain]*definitionSet {
-	sets := map[*corpus.Domain]*definitionSet{}
-	for _, ref := range d.References {
-		if ref.Kind == corpus.ToPrinciple && ref.Domain != nil && sets[ref.Domain] == nil {
-			sets[ref.Domain] = domainDefinitions(ref.Domain)
-		}
-	}
-	return sets
-}
-
 // id returns the id of a principle with a number.
 func (b *definitionSet) id(number int) string { return b.defs[0].IDOf(number) }
 

@@ -52,17 +52,15 @@ func coreUndefined(p *check.Pass, d *corpus.Document) {
 }
 
 func principleUndefined(p *check.Pass, doc *corpus.Document) {
-	sets := citedDefinitionSets(doc)
 	for _, ref := range doc.References {
 		if name := p.Corpus.MisspelledDomain(ref.DomainName()); name != "" && !ref.Generated {
 			p.Report(diag.At(ref.From.File, ref.CitationSpans().Domain, ref.DomainName()).
 				Say("unknown domain “%s”", ref.DomainName()).Help("correct the domain's name").DidYouMean(name))
 		}
-		set := sets[ref.Domain]
-		if !citesUndefined(ref, corpus.ToPrinciple) || ref.Domain == nil || set == nil || skipHeader(ref) {
+		if !citesUndefined(ref, corpus.ToPrinciple) || ref.Domain == nil || skipHeader(ref) {
 			continue
 		}
-		d := set.undefined(ref)
+		d := domainDefinitions(ref.Domain).undefined(ref)
 		if ref.Alternative != nil {
 			d.Help("correct the number, or write “%s” if you mean that principle", ref.Alternative.Name())
 		}

@@ -18,16 +18,17 @@ import (
 
 // principleTitles are the principles of all domains by title, without titles of one word.
 type principleTitles struct {
-	byTitle    map[string]*corpus.Principle
-	firstWords map[string]bool
+	byTitle map[string]*corpus.Principle
+	// longest is the length of the longest title, by its first word.
+	longest map[string]int
 }
 
 func readPrincipleTitles(c *corpus.Corpus) principleTitles {
-	out := principleTitles{map[string]*corpus.Principle{}, map[string]bool{}}
+	out := principleTitles{map[string]*corpus.Principle{}, map[string]int{}}
 	for _, d := range c.Domains {
 		for _, p := range d.Principles {
 			if first, _, isLonger := strings.Cut(p.Title, " "); isLonger && out.byTitle[p.Title] == nil {
-				out.byTitle[p.Title], out.firstWords[first] = p, true
+				out.byTitle[p.Title], out.longest[first] = p, max(out.longest[first], len(p.Title))
 			}
 		}
 	}
@@ -36,10 +37,11 @@ func readPrincipleTitles(c *corpus.Corpus) principleTitles {
 
 // after returns the longest of the titles that follows a number, or nil.
 func (t principleTitles) after(m *parse.Mention) *corpus.CitedTitle {
-	if !t.firstWords[corpus.FirstWordAfter(m)] {
+	longest := t.longest[corpus.FirstWordAfter(m)]
+	if longest == 0 {
 		return nil
 	}
-	return corpus.TitleAfter(m, func(text string) bool { return t.byTitle[text] != nil })
+	return corpus.TitleAfter(m, func(text string) bool { return len(text) <= longest && t.byTitle[text] != nil })
 }
 
 // A titleChecker is a definitionSet whose titles are compared with its citations.
