@@ -135,10 +135,10 @@ func (p *placement) reference(t *referenceTarget) *markdown.Reference {
 	}
 	switch ref.Status {
 	case corpus.External:
-		if ref.URL == "" {
+		if ref.OmittedURL == "" {
 			return nil
 		}
-		m.URL, m.Class = ref.URL, "ref"
+		m.URL, m.Class = ref.OmittedURL, "ref"
 	case corpus.Planned:
 		m.Class, m.Tooltip = "planned", "planned: "+ref.Path
 	case corpus.Dangling:

@@ -258,7 +258,7 @@ func (c *comparison) target(ref *corpus.Reference) string {
 	case ref.Target != nil && ref.Kind != corpus.ToID:
 		return "document " + cmp.Or(c.documents.now[ref.Target], ref.Target).Path + qualifier(ref)
 	}
-	return string(ref.Kind) + " " + c.current(ref.From.Summary, ref.Text)
+	return ref.Kind.String() + " " + c.current(ref.From.Summary, ref.Text)
 }
 
 // describeTarget describes the target of a reference.

@@ -34,10 +34,10 @@ type Impact struct {
 }
 
 type use struct {
-	Path string      `json:"path"`
-	Line int         `json:"line"`
-	Role corpus.Role `json:"role"`
-	Text string      `json:"text"`
+	Path string `json:"path"`
+	Line int    `json:"line"`
+	Role string `json:"role"`
+	Text string `json:"text"`
 }
 
 type indirect struct {
@@ -102,7 +102,7 @@ func (i *Impact) direct(c *corpus.Corpus) {
 	})
 	i.refs = slices.Compact(i.refs)
 	i.Direct = xslices.Map(i.refs, func(ref *corpus.Reference) use {
-		return use{ref.From.Path, ref.From.File.Line(ref.Span.Start), ref.Role, plaintext.OneLine(ref.Text)}
+		return use{ref.From.Path, ref.From.File.Line(ref.Span.Start), ref.Role.String(), plaintext.OneLine(ref.Text)}
 	})
 }
 

@@ -71,7 +71,7 @@ func TestResolveIDs(t *testing.T) {
 			for _, e := range ref.Entries {
 				entries = append(entries, e.ID)
 			}
-			if got := strings.TrimSpace(fmt.Sprint(ref.Status, " ", entries, " ", ref.MissingIDs, " ", ref.Suggestion)); got != want {
+			if got := strings.TrimSpace(fmt.Sprint(ref.Status, " ", entries, " ", ref.MissingIDs(), " ", ref.Suggestion)); got != want {
 				t.Errorf("%s: got %s, want %s", text, got, want)
 			}
 		}

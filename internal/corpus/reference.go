@@ -6,32 +6,47 @@ import (
 )
 
 // Status is the result of resolving a reference.
-type Status string
+type Status uint8
 
 // The statuses of references.
 const (
-	Resolved     Status = "resolved"
-	Planned      Status = "planned"
-	Dangling     Status = "dangling"
-	Unregistered Status = "unregistered"
-	External     Status = "external"
+	Resolved Status = iota + 1
+	Planned
+	Dangling
+	Unregistered
+	External
 )
 
+var statusNames = [...]string{
+	Resolved: "resolved", Planned: "planned", Dangling: "dangling", Unregistered: "unregistered", External: "external",
+}
+
+// String returns the name in JSON output.
+func (s Status) String() string { return statusNames[s] }
+
 // A ReferenceKind says what a reference names.
-type ReferenceKind string
+type ReferenceKind uint8
 
 // The kinds of references.
 const (
-	ToDocument    ReferenceKind = "document"
-	ToDomain      ReferenceKind = "domain"
-	ToPrinciple   ReferenceKind = "principle"
-	ToCore        ReferenceKind = "core"
-	ToPattern     ReferenceKind = "pattern"
-	ToSection     ReferenceKind = "section"
-	ToAntiPattern ReferenceKind = "antiPattern"
-	ToID          ReferenceKind = "id"
-	ToLink        ReferenceKind = "link"
+	ToDocument ReferenceKind = iota + 1
+	ToDomain
+	ToPrinciple
+	ToCore
+	ToPattern
+	ToSection
+	ToAntiPattern
+	ToID
+	ToLink
 )
+
+var kindNames = [...]string{
+	ToDocument: "document", ToDomain: "domain", ToPrinciple: "principle", ToCore: "core", ToPattern: "pattern",
+	ToSection: "section", ToAntiPattern: "antiPattern", ToID: "id", ToLink: "link",
+}
+
+// String returns the name in JSON output.
+func (k ReferenceKind) String() string { return kindNames[k] }
 
 // Problem says why a reference does not resolve as written.
 type Problem uint8
@@ -49,25 +64,18 @@ const (
 	NotInRepository
 )
 
-// A Reference is a mention or link, and what it names.
+// A Reference is a mention or link, and what it names. A corpus has very many, so the fields of one byte come last.
 type Reference struct {
 	From *Document
 	// Exactly one of Mention and Link is set.
 	Mention *parse.Mention
 	Link    *parse.Link
-	Kind    ReferenceKind
 	Span    source.Span
 	Text    string
-	Status  Status
 	// Path is the resolved path of the target, even if it doesn't exist.
 	Path string
-	// Target is the target document, or nil. Asset is set if Path is another published file.
+	// Target is the target document, or nil.
 	Target *Summary
-	Asset  bool
-	// Omitted means that the target belongs to the source of the import, but wasn't copied. The status
-	// is External, and URL is the target's page in the site of the source, or "".
-	Omitted bool
-	URL     string
 	// UnpublishedReason is the reason why the site doesn't publish Path, or "".
 	UnpublishedReason string
 	// Anchor is the fragment in the target, without "#".
@@ -75,29 +83,31 @@ type Reference struct {
 	Principle   *Principle
 	Core        *Core
 	AntiPattern *AntiPattern
-	// Entries are the registered ids, starting with Entry. MissingIDs are the other ids.
-	Entry      *Entry
-	Entries    []*Entry
-	MissingIDs []string
+	// Entries are the registered ids, starting with Entry. See also [Reference.MissingIDs].
+	Entry   *Entry
+	Entries []*Entry
 	// Domain is the domain of the target, or nil.
 	Domain *Domain
-	Role   Role
 	// Alternative is a principle of another domain that a local number may also mean, or nil.
 	Alternative *Principle
 	// Suggestion is the nearest thing that exists, or "".
 	Suggestion string
-	Generated  bool
-	// InLink is set if the mention is inside a link to the same target.
-	InLink bool
-
-	// usesLabel marks a reference link, and definesLabel its definition, which rules check.
-	usesLabel, definesLabel bool
+	// OmittedURL is the page of an omitted target in the site of the source, or "".
+	OmittedURL string
 	// scope is the domain that the text names for a number, or nil.
 	scope *scope
-	// crossLink marks a path after the word "cross-link", which is checked even if it is bare.
-	crossLink bool
 
+	Kind    ReferenceKind
+	Role    Role
+	Status  Status
 	Problem Problem
+	// Asset is set if Path is a published file that isn't a document.
+	Asset bool
+	// Omitted means that the target belongs to the source of the import, but wasn't copied. The status is External.
+	Omitted   bool
+	Generated bool
+	// InLink is set if the mention is inside a link to the same target.
+	InLink bool
 	// AsPage means that the link was resolved as a page, so it may name a page or a file.
 	AsPage bool
 	// Page means that a link names the published page of Target, and not its file.
@@ -105,24 +115,36 @@ type Reference struct {
 	// Unverifiable means that the target is outside of what atelier reads, so the link may work.
 	Unverifiable bool
 	Bare         bool
+	// usesLabel marks a reference link, and definesLabel its definition, which rules check.
+	usesLabel, definesLabel bool
+	// crossLink marks a path after the word "cross-link", which is checked even if it is bare.
+	crossLink bool
 }
 
 // A Role is the purpose of a reference, based on where it appears.
-type Role string
+type Role uint8
 
 // The roles of references.
 const (
-	InProse     Role = "cites"
-	InHeader    Role = "applies"
-	InHeading   Role = "annotates"
-	InViolation Role = "violates"
-	InTrace     Role = "traces"
-	InRelation  Role = "relates"
-	InRegister  Role = "registers"
-	Defines     Role = "defines"
+	InProse Role = iota + 1
+	InHeader
+	InHeading
+	InViolation
+	InTrace
+	InRelation
+	InRegister
+	Defines
 	// InFrontMatter is only used in Document.Requirements.
-	InFrontMatter Role = "meets"
+	InFrontMatter
 )
+
+var roleNames = [...]string{
+	InProse: "cites", InHeader: "applies", InHeading: "annotates", InViolation: "violates", InTrace: "traces",
+	InRelation: "relates", InRegister: "registers", Defines: "defines", InFrontMatter: "meets",
+}
+
+// String returns the name in JSON output.
+func (r Role) String() string { return roleNames[r] }
 
 // IsCitation reports whether a reference is neither generated nor a definition.
 func (r *Reference) IsCitation() bool {

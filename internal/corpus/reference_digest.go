@@ -52,7 +52,7 @@ type Use struct {
 
 	isRange, unregistered bool
 	text                  string        // as written, or the full name of a phase
-	kind                  ReferenceKind // "" for a phase
+	kind                  ReferenceKind // 0 for a phase
 }
 
 // Violations returns the rows of the document's violation tables, except blank ones.

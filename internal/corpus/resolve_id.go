@@ -8,6 +8,7 @@ import (
 
 	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
 	"atelier/internal/source"
 )
@@ -42,6 +43,14 @@ func (r *resolver) id(m *parse.Mention) *Reference {
 	return r.registered(m)
 }
 
+// MissingIDs returns the ids of a dangling reference that no register defines.
+func (r *Reference) MissingIDs() []string {
+	if r.Kind != ToID || r.Status != Dangling {
+		return nil
+	}
+	return xslices.Filter(IDs(r.Mention), func(id string) bool { return r.From.corpus.idByName[id] == nil })
+}
+
 // registered looks up the ids of a mention in the registers.
 func (r *resolver) registered(m *parse.Mention) *Reference {
 	c := r.c
@@ -50,9 +59,10 @@ func (r *resolver) registered(m *parse.Mention) *Reference {
 		return ref
 	}
 	ids := IDs(m)
+	complete := len(ids) > 0
 	for _, id := range ids {
 		if e := c.idByName[id]; e == nil {
-			ref.MissingIDs = append(ref.MissingIDs, id)
+			complete = false
 		} else if !slices.Contains(ref.Entries, e) {
 			ref.Entries = append(ref.Entries, e)
 		}
@@ -63,7 +73,7 @@ func (r *resolver) registered(m *parse.Mention) *Reference {
 		ref.Anchor = strings.ToLower(e.ID)
 	}
 	ref.Status = Resolved
-	if len(ids) == 0 || len(ref.MissingIDs) > 0 {
+	if !complete {
 		ref.Status, ref.Problem = Dangling, NoTarget
 	}
 	if len(ids) == 1 && ref.Status == Dangling {

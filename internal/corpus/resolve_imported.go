@@ -69,7 +69,7 @@ func (r *resolver) markOmitted(ref *Reference) {
 	}
 	ref.Status, ref.Problem, ref.Target, ref.Domain, ref.Omitted = External, NoProblem, nil, nil, true
 	if lock.SiteURL != "" && page != "" {
-		ref.URL = strings.TrimSuffix(lock.SiteURL, "/") + (&url.URL{Path: path.Clean("/" + page), Fragment: ref.Anchor}).String()
+		ref.OmittedURL = strings.TrimSuffix(lock.SiteURL, "/") + (&url.URL{Path: path.Clean("/" + page), Fragment: ref.Anchor}).String()
 	}
 }
 

@@ -179,17 +179,17 @@ type OriginModel struct {
 
 // ReferenceModel is one reference.
 type ReferenceModel struct {
-	From      OriginModel          `json:"from"`
-	Kind      corpus.ReferenceKind `json:"kind"`
-	Role      corpus.Role          `json:"role"`
-	Text      string               `json:"text"`
-	Target    string               `json:"target,omitempty"`
-	Status    corpus.Status        `json:"status"`
-	Pattern   *PatternModel        `json:"pattern,omitempty"`
-	Principle string               `json:"principle,omitempty"`
-	Core      string               `json:"core,omitempty"`
-	Bare      bool                 `json:"bare,omitempty"`
-	Generated bool                 `json:"generated,omitempty"`
+	From      OriginModel   `json:"from"`
+	Kind      string        `json:"kind"`
+	Role      string        `json:"role"`
+	Text      string        `json:"text"`
+	Target    string        `json:"target,omitempty"`
+	Status    string        `json:"status"`
+	Pattern   *PatternModel `json:"pattern,omitempty"`
+	Principle string        `json:"principle,omitempty"`
+	Core      string        `json:"core,omitempty"`
+	Bare      bool          `json:"bare,omitempty"`
+	Generated bool          `json:"generated,omitempty"`
 }
 
 // PatternModel is the pattern that a reference names.
@@ -415,7 +415,7 @@ func referenceTexts(refs []*corpus.Reference) []string {
 
 func referenceModel(ref *corpus.Reference) ReferenceModel {
 	out := ReferenceModel{
-		From: origin(ref.From.File, ref.Span), Kind: ref.Kind, Role: ref.Role, Text: ref.Text, Status: ref.Status,
+		From: origin(ref.From.File, ref.Span), Kind: ref.Kind.String(), Role: ref.Role.String(), Text: ref.Text, Status: ref.Status.String(),
 		Bare: ref.Bare, Generated: ref.Generated,
 	}
 	if ref.Status != corpus.External && ref.Status != corpus.Unregistered {

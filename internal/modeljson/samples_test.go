@@ -184,10 +184,10 @@ func testSampleReferences(t *testing.T, root string) {
 			bare = append(bare, at)
 		case ref.Pattern != nil:
 			patterns = append(patterns, at)
-		case ref.Kind == corpus.ToAntiPattern:
+		case ref.Kind == corpus.ToAntiPattern.String():
 			anti = append(anti, at)
 		}
-		if !ref.Bare && (ref.Kind == corpus.ToDocument || ref.Kind == corpus.ToDomain || ref.Kind == corpus.ToPattern || ref.Kind == corpus.ToSection) && ref.Status == corpus.Resolved {
+		if !ref.Bare && (ref.Kind == corpus.ToDocument.String() || ref.Kind == corpus.ToDomain.String() || ref.Kind == corpus.ToPattern.String() || ref.Kind == corpus.ToSection.String()) && ref.Status == corpus.Resolved.String() {
 			resolved++
 		}
 	}

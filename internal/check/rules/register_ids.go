@@ -72,26 +72,27 @@ func badRange(ref *corpus.Reference, problem string) *diag.Diagnostic {
 func registerUndefinedID(p *check.Pass, d *corpus.Document) {
 	previous := map[string]*corpus.Entry{} // caches placeFor
 	idReferences(d, func(ref *corpus.Reference) {
+		missing := ref.MissingIDs()
 		// A malformed range and a broken link have their own findings.
-		if ref.Status != corpus.Dangling || len(ref.MissingIDs) == 0 || wrongRange(ref.Mention) != "" || inBrokenLink(ref) {
+		if len(missing) == 0 || wrongRange(ref.Mention) != "" || inBrokenLink(ref) {
 			return
 		}
-		id := ref.MissingIDs[0]
+		id := missing[0]
 		if previous[id] == nil {
 			previous[id] = p.Corpus.EntryBefore(id)
 		}
-		p.Report(undefinedID(p.Corpus, ref, previous[id]))
+		p.Report(undefinedID(p.Corpus, ref, missing, previous[id]))
 	})
 }
 
 // undefinedID returns the finding for one citation. All citations of an id form one group.
-func undefinedID(c *corpus.Corpus, ref *corpus.Reference, previous *corpus.Entry) *diag.Diagnostic {
+func undefinedID(c *corpus.Corpus, ref *corpus.Reference, missing []string, previous *corpus.Entry) *diag.Diagnostic {
 	found := diag.At(ref.From.File, ref.Span, ref.Text).About(".").Say("no register defines “%s”", ref.Text).
 		Help("correct the id, or add a row for it to %s", previous.Register.Document.Path)
-	found.Group = ref.MissingIDs[0]
+	found.Group = missing[0]
 	switch near := c.Entry(ref.Suggestion); {
 	case ref.Mention.RangeEnd > 0:
-		found.Say("the range “%s” includes %s, which no register defines", ref.Text, corpus.JoinIDs(ref.MissingIDs))
+		found.Say("the range “%s” includes %s, which no register defines", ref.Text, corpus.JoinIDs(missing))
 	case near != nil: // a similar number is another entry, so the fix only changes leading zeros
 		return found.With(atEntry(near, "the closest match")).DidYouMean(near.ID).SafeIf(true).NoFixIf(near.Mention.Number != ref.Mention.Number)
 	}
