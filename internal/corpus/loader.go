@@ -139,7 +139,7 @@ func (l *Loader) read(t *filetree.Tree, name string, prefixes []string) versione
 	case source.Invalid(content) >= 0:
 		return l.unreadable(parse.Bytes(name, content))
 	default:
-		file.sourceFile = &sourceFile{loader: l, text: source.NewFile(name, content), prefixes: prefixes}
+		file.sourceFile = &sourceFile{loader: l, text: source.AdoptFile(name, content), prefixes: prefixes}
 	}
 	file.version, file.settled = version, settled
 	return file
