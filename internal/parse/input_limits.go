@@ -19,32 +19,80 @@ const (
 	maxHeadings = 20_000 // each needs an anchor and a search entry
 )
 
-// tooDeep finds the first line that exceeds a limit. It overcounts, for example in code blocks.
-func tooDeep(text string) (at source.Span, rule, message string) {
-	open := 0     // brackets opened in this paragraph and not closed
-	unclosed := 0 // destinations opened in this paragraph and not closed
-	headings := 0
+// exceededLimit returns the start of a line that exceeds a limit, with its rule and message. If there is none, the
+// rule is "". It overcounts, for example in code blocks.
+func exceededLimit(file *source.File) (at source.Span, rule, message string) {
+	start := func(line int) source.Span {
+		return source.Span{Start: file.LineSpan(line).Start, End: file.LineSpan(line).Start + 1}
+	}
+	if line := firstLongLine(file); line > 0 {
+		return start(line), "source/too-large", fmt.Sprintf("this line is %d bytes long; the limit is %d", file.LineSpan(line).Len(), maxLine)
+	}
+	if line := firstDeepLine(file); line > 0 {
+		return start(line), "source/too-deep", fmt.Sprintf("quotes and lists are nested more than %d levels deep", maxDepth)
+	}
+	if line := firstExcessHeading(file); line > 0 {
+		return start(line), "source/too-large", fmt.Sprintf("the document has more than %d headings", maxHeadings)
+	}
+	if line := firstExcessBracket(file); line > 0 {
+		return start(line), "source/too-deep", fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets)
+	}
+	return source.Span{}, "", ""
+}
+
+// firstLineWith returns the number of the first line for which test returns true, or 0.
+func firstLineWith(file *source.File, test func(line string) bool) int {
+	for number := 1; number <= file.Lines(); number++ {
+		if span := file.LineSpan(number); test(file.Text[span.Start:span.End]) {
+			return number
+		}
+	}
+	return 0
+}
+
+func firstLongLine(file *source.File) int {
+	if file.Size() <= maxLine {
+		return 0
+	}
+	return firstLineWith(file, func(line string) bool { return len(line) > maxLine })
+}
+
+func firstDeepLine(file *source.File) int {
+	// Each level takes at least one byte at the start of a line.
+	mayBeDeep := func(line string) bool {
+		return len(line) > maxDepth && strings.TrimLeft(line[:maxDepth], " \t>-*+.)0123456789") == ""
+	}
+	if firstLineWith(file, mayBeDeep) == 0 {
+		return 0
+	}
 	var lists nesting
-	next := 0
-	for line := range strings.SplitSeq(text, "\n") {
-		at = source.Span{Start: next, End: next + 1}
-		next += len(line) + 1
-		if len(line) > maxLine {
-			return at, "source/too-large", fmt.Sprintf("this line is %d bytes long; the limit is %d", len(line), maxLine)
-		}
-		if depth, indent := containers(line); max(depth, lists.add(line)) > maxDepth || indent > maxIndent {
-			return at, "source/too-deep", fmt.Sprintf("quotes and lists are nested more than %d levels deep", maxDepth)
-		}
+	return firstLineWith(file, func(line string) bool {
+		depth, indent := containers(line)
+		return max(depth, lists.add(line)) > maxDepth || indent > maxIndent
+	})
+}
+
+func firstExcessHeading(file *source.File) int {
+	if file.Lines() <= maxHeadings {
+		return 0
+	}
+	headings := 0
+	return firstLineWith(file, func(line string) bool {
 		if mayBeHeading(line) {
-			if headings++; headings > maxHeadings {
-				return at, "source/too-large", fmt.Sprintf("the document has more than %d headings", maxHeadings)
-			}
+			headings++
 		}
+		return headings > maxHeadings
+	})
+}
+
+func firstExcessBracket(file *source.File) int {
+	if max(strings.Count(file.Text, "["), strings.Count(file.Text, "]")) <= maxBrackets {
+		return 0
+	}
+	open, unclosed := 0, 0 // the brackets and the destinations that are open in this paragraph
+	return firstLineWith(file, func(line string) bool {
 		if unindented(line) == "" {
 			open, unclosed = 0, 0
-		}
-		if strings.IndexByte(line, '[') < 0 && strings.IndexByte(line, ']') < 0 {
-			continue
 		}
 		lastClose := strings.LastIndexByte(line, ')')
 		for i := 0; i < len(line); i++ {
@@ -62,11 +110,8 @@ func tooDeep(text string) (at source.Span, rule, message string) {
 				open = max(0, open-1)
 			}
 		}
-		if open > maxBrackets || unclosed > maxBrackets {
-			return at, "source/too-deep", fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets)
-		}
-	}
-	return source.Span{}, "", ""
+		return open > maxBrackets || unclosed > maxBrackets
+	})
 }
 
 // mayBeHeading reports whether a line begins like a heading, or underlines one.

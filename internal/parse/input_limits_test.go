@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"atelier/internal/source"
 )
 
 // TestListsOverLines checks that the depth limit applies across lines, but not to long, flat lists.
@@ -33,7 +35,7 @@ func TestListsOverLines(t *testing.T) {
 		"numbers that are aligned": {strings.Repeat(" 8. a\n 9. b\n10. c\n11. d\n", 100), false},
 		"prose":                    {strings.Repeat("text\n   text - and * more\n  2024 was\n", 1000), false},
 	} {
-		_, rule, _ := tooDeep("# T\n\n" + c.text)
+		_, rule, _ := exceededLimit(source.NewFile("a.md", []byte("# T\n\n"+c.text)))
 		if (rule == "source/too-deep") != c.deep {
 			t.Errorf("%s: got %q, want deep: %v", name, rule, c.deep)
 		}
