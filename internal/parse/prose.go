@@ -163,6 +163,9 @@ func (p *Prose) sourceEnd(end int32) int32 {
 // Code returns the ranges of the code spans, by start.
 func (p *Prose) Code() []Range { return p.code }
 
+// Links returns the links among the inlines, by start.
+func (p *Prose) Links() []Inline { return p.links }
+
 // InCode returns the code span that contains an offset, if any.
 func (p *Prose) InCode(offset int) (Range, bool) {
 	i := sort.Search(len(p.code), func(i int) bool { return p.code[i].End > offset })
@@ -188,7 +191,7 @@ func (c *collector) plainProse(block ast.Node) *Prose {
 		return nil
 	}
 	run := c.doc.File.Text[text.Segment.Start:text.Segment.Stop]
-	if run == "" || strings.IndexByte(run, '\\') >= 0 || strings.IndexByte(run, '&') >= 0 || strings.Contains(run, noBreakSpace) {
+	if run == "" || !isLiteral(run) {
 		return nil
 	}
 	return &Prose{

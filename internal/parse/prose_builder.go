@@ -28,6 +28,7 @@ type proseBuilder struct {
 	lastInCode  bool
 	inLink      bool // inside a Markdown link
 	openLink    int  // 1 + the index of the Inline of an open <a href>, or 0
+	literal     bool // see isLiteral
 }
 
 // readProse joins the inline children of a block, and records their links and raw HTML.
@@ -38,7 +39,9 @@ func (c *collector) readProse(block ast.Node) *Prose {
 	}
 	b := &c.builder
 	*b = proseBuilder{c: c, src: c.src, whole: c.doc.File.Text, prose: &Prose{pieces: c.pieces[:0], Inlines: c.inlines[:0]}}
-	b.out.Grow(linesSpan(block).Len())
+	span := linesSpan(block)
+	b.literal = span.Len() > 0 && isLiteral(c.doc.File.Slice(span))
+	b.out.Grow(span.Len())
 	b.children(block)
 	b.flush("")
 	c.pieces, b.prose.pieces = b.prose.pieces, slices.Clone(b.prose.pieces)
@@ -174,7 +177,7 @@ func (b *proseBuilder) children(n ast.Node) {
 // text writes source text, with backslash escapes and entities resolved.
 func (b *proseBuilder) text(start, stop int, raw bool) {
 	src := b.src[start:stop]
-	if raw || (bytes.IndexByte(src, '\\') < 0 && bytes.IndexByte(src, '&') < 0) {
+	if raw || b.literal {
 		b.verbatim(start, stop)
 		return
 	}
@@ -207,17 +210,22 @@ func (b *proseBuilder) verbatim(start, stop int) {
 		return
 	}
 	b.flush(b.whole[start:min(stop, start+8)])
-	for start < stop {
-		end, width := stop, 0
-		if i := strings.Index(b.whole[start:stop], noBreakSpace); i >= 0 {
-			end, width = start+i, len(noBreakSpace)
+	for !b.literal {
+		before, _, found := strings.Cut(b.whole[start:stop], noBreakSpace)
+		if !found {
+			break
 		}
-		b.append(b.whole[start:end], source.Span{Start: start, End: end})
-		if width > 0 {
-			b.noBreak(source.Span{Start: end, End: end + width})
-		}
-		start = end + width
+		end := start + len(before)
+		b.append(before, source.Span{Start: start, End: end})
+		start = end + len(noBreakSpace)
+		b.noBreak(source.Span{Start: end, End: start})
 	}
+	b.append(b.whole[start:stop], source.Span{Start: start, End: stop})
+}
+
+// isLiteral reports whether a text has no escapes, entities, or no-break spaces.
+func isLiteral(text string) bool {
+	return !strings.Contains(text, `\`) && !strings.Contains(text, "&") && !strings.Contains(text, noBreakSpace)
 }
 
 func (b *proseBuilder) write(value string, at source.Span) {
