@@ -18,12 +18,15 @@ func Slug(text string) string {
 	b.Grow(len(text))
 	for _, r := range text {
 		switch {
-		case 'a' <= r && r <= 'z':
+		case 'a' <= r && r <= 'z', '0' <= r && r <= '9', r == '_':
 			b.WriteByte(byte(r))
-		case r == 'İ': // the only letter whose lowercase form has two code points
-			b.WriteString("i\u0307")
+		case 'A' <= r && r <= 'Z':
+			b.WriteByte(byte(r - 'A' + 'a'))
 		case r == ' ' || r == '-':
 			b.WriteByte('-')
+		case r < utf8.RuneSelf: // punctuation
+		case r == 'İ': // the only letter whose lowercase form has two code points
+			b.WriteString("i\u0307")
 		case unicode.In(r, unicode.L, unicode.M, unicode.Nd, unicode.Nl, unicode.Pc, unicode.Other_Alphabetic):
 			b.WriteRune(unicode.ToLower(r))
 		}
@@ -79,6 +82,9 @@ func (a *Anchors) finish() {
 }
 
 func (a *Anchors) compare(i int32, id string) int {
+	if a.ids[i] == id {
+		return 0
+	}
 	return cmp.Or(a.compareFold(i, id), strings.Compare(a.ids[i], id))
 }
 
