@@ -3,7 +3,7 @@ package parse
 import (
 	"cmp"
 	"fmt"
-	"sort"
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -391,7 +391,7 @@ func (c *collector) finish() {
 		}
 	}
 	// goldmark puts footnotes at the end.
-	sort.SliceStable(d.Blocks, func(i, j int) bool { return d.Blocks[i].Span.Start < d.Blocks[j].Span.Start })
+	slices.SortStableFunc(d.Blocks, func(a, b *Block) int { return a.Span.Start - b.Span.Start })
 	if d.Title != "" {
 		d.TitleSpan.End = d.TitleSpan.Start + len(strings.TrimRight(d.File.Slice(d.TitleSpan), "\n \t"))
 	}
@@ -417,12 +417,12 @@ func (c *collector) finish() {
 		}
 	}
 	c.scanHTMLProse()
-	sort.SliceStable(d.Mentions, func(i, j int) bool { return d.Mentions[i].Span.Start < d.Mentions[j].Span.Start })
+	slices.SortStableFunc(d.Mentions, func(a, b *Mention) int { return a.Span.Start - b.Span.Start })
 	BoundRanges(d.File.Text, d.Mentions)
 	for i, m := range d.Mentions {
 		m.Index = i
 	}
-	sort.SliceStable(d.Links, func(i, j int) bool { return d.Links[i].Span.Start < d.Links[j].Span.Start })
+	slices.SortStableFunc(d.Links, func(a, b *Link) int { return a.Span.Start - b.Span.Start })
 	for _, s := range d.Sections {
 		readHeading(d, s)
 	}
