@@ -349,8 +349,10 @@ func (r *resolver) adjacentDomain(m *parse.Mention) *scope {
 		before = strings.TrimSuffix(before, word)
 	}
 	before = strings.TrimRight(before, " ([:,—–-→>§\"“”")
-	if s := r.domainEndingAt(m, len(before)); s != nil && !r.endsTitleBefore(m, len(before)) {
-		return s
+	if m.Before()[len(before):] != " " { // the grammar defines that form
+		if s := r.domainEndingAt(m, len(before)); s != nil && !r.endsTitleBefore(m, len(before)) {
+			return s
+		}
 	}
 	if s := r.domainAfter(m, " in "); s != nil {
 		return s

@@ -37,14 +37,20 @@ func (d *Document) Crossings() []Crossing {
 // IsBackLink reports whether a crossing to a path needs an acknowledgement that the manifest lacks.
 // That applies to links to a newer document, and to all links from the core document.
 func (c *Corpus) IsBackLink(from *Summary, to string) bool {
-	if c.Manifest == nil || c.Manifest.Acknowledges(from.Path, to) != nil {
+	if c.Manifest == nil {
 		return false
 	}
-	fromRow, toRow := from.AgeRow(), c.Manifest.RowOf(to)
-	if target := c.Summary(to); target != nil {
-		toRow = target.AgeRow()
+	fromRow, toRow := from.AgeRow(), c.ageRowAt(to)
+	goesBack := from == c.Core || (fromRow != nil && toRow != nil && toRow.Place > fromRow.Place)
+	return goesBack && c.Manifest.Acknowledges(from.Path, to) == nil
+}
+
+// ageRowAt is like [Summary.AgeRow], for a document that may be only planned.
+func (c *Corpus) ageRowAt(name string) *ManifestRow {
+	if d := c.Summary(name); d != nil {
+		return d.AgeRow()
 	}
-	return from == c.Core || (fromRow != nil && toRow != nil && toRow.Place > fromRow.Place)
+	return c.Manifest.RowOf(name)
 }
 
 // AgeRow returns the manifest row that decides a document's age, or nil. An unlisted page uses

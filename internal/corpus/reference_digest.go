@@ -104,11 +104,11 @@ func collect[T any](c *Corpus, list func(*digest) []T) []T {
 func newDigest(d *Document) *digest {
 	out := &digest{}
 	out.addStatements(d)
-	seen := map[*Summary]bool{nil: true}
+	seen := map[*Summary]bool{}
 	for _, ref := range d.References {
 		out.addReference(ref)
 		for _, target := range []*Summary{ref.Target, ref.definingDocument()} {
-			if !seen[target] {
+			if target != nil && !seen[target] {
 				out.targets, seen[target] = append(out.targets, target), true
 			}
 		}

@@ -21,10 +21,11 @@ var builtinAnchor = regexp.MustCompile(`^(?:|(?i:top)|readme|L\d+(?:C\d+)?(?:-L?
 
 // linkAnchor resolves the fragment of a link whose path, name, exists.
 func (r *resolver) linkAnchor(ref *Reference, name, fragment string) {
-	isFolder := ref.Kind == ToDomain
-	if folder := r.fullPath(name); isFolder && r.generator == nil && !r.c.hasReadme(folder) && !r.c.isCoreFolder(folder) {
-		*ref = Reference{Status: Dangling, Problem: NoAnchor, Path: folder, Anchor: decoded(fragment)}
-		return
+	if isFolder := ref.Kind == ToDomain; isFolder && r.generator == nil {
+		if folder := r.fullPath(name); !r.c.hasReadme(folder) && !r.c.isCoreFolder(folder) {
+			*ref = Reference{Status: Dangling, Problem: NoAnchor, Path: folder, Anchor: decoded(fragment)}
+			return
+		}
 	}
 	r.fragment(ref, fragment)
 	if ref.Target == nil && r.generator == nil && source.IsMarkdown(ref.Path) && r.c.skippedFileLacks(ref.Path, ref.Anchor) {
