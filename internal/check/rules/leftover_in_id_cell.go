@@ -54,14 +54,15 @@ var (
 func leftover(d *corpus.Document, b *parse.Block, kind corpus.Type) *diag.Diagnostic {
 	list := withoutRemarks(b.Prose)
 	rest := slices.Clone(list)
-	seen := map[string]bool{}
+	type id struct{ text, path string }
+	seen := map[id]bool{}
 	for _, m := range b.Mentions {
 		if m.InParentheses || list[m.Start] == ' ' || !belongsIn(kind, m, len(seen)) {
 			continue
 		}
-		ref, key := d.Reference(m), m.Text
+		ref, key := d.Reference(m), id{text: m.Text}
 		if ref != nil {
-			key += " " + ref.Path
+			key.path = ref.Path
 		}
 		if seen[key] {
 			return diag.At(d.File, m.Span, m.Text).Say("%s is listed twice", m.Text).Help("correct or remove one of them")

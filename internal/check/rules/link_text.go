@@ -20,7 +20,7 @@ func linkTextMismatch(p *check.Pass, d *corpus.Document) {
 		}
 	}
 	for _, b := range slices.Concat(d.Blocks, d.HTMLBlocks) {
-		for _, in := range b.Prose.Inlines {
+		for _, in := range b.Prose.Links() {
 			link := d.LinkReference(in.Link)
 			if link == nil || link.Generated || link.Status != corpus.Resolved || link.Target == nil {
 				continue
@@ -45,7 +45,7 @@ func linkShowing(ref *corpus.Reference) *parse.Link {
 		return nil
 	}
 	text := m.Block.Prose.Span(in.Start, in.End)
-	if text.Start < ref.Span.Start || text.End > max(ref.Span.End, ref.CitationSpans().Title.End+len(")")) {
+	if text.Start < ref.Span.Start || (text.End > ref.Span.End && text.End > ref.CitationSpans().Title.End+len(")")) {
 		return nil
 	}
 	return in.Link

@@ -16,16 +16,18 @@ var (
 	// placeholderText matches a whole text, in lowercase and without the punctuation around it.
 	placeholderText = regexp.MustCompile(`^(?:|x+|to ?-?do|fix ?me|t\.?b\.?[acdw]|tk|wip|n/?a|none|null|unknown|pending|later|placeholder|foo|` +
 		`because|ditto|same|(?:see|as|same as) (?:above|below)|coming soon|fill (?:me |this )?in(?: later)?|` +
-		`to be (?:done|written|added|decided|defined|determined|filled in)|lorem ipsum.*)$`)
-	// placeholderNote matches a note to the author. "TODO without an owner" is a real violation.
-	placeholderNote = regexp.MustCompile(`^(?:todo|fixme|tbd|xxx)(?:[:(\],]| [(\[@#]| [—–-] | (?:add|ask|check|write|fill|explain|describe|later)\b)`)
+		`to be (?:done|written|added|decided|defined|determined|filled in))$`)
+	// placeholderStart matches dummy text or a note to the author. "TODO without an owner" is a real violation.
+	placeholderStart = regexp.MustCompile(`^(?:lorem ipsum|xxxx+$|` +
+		`(?:todo|fixme|tbd|xxx)(?:[:(\],]| [(\[@#]| [—–-] | (?:add|ask|check|write|fill|explain|describe|later)\b))`)
 )
 
 // isPlaceholder reports whether a text only fills the place of one that isn't written yet.
 func isPlaceholder(text string) bool {
-	const maxPlaceholderLength = 48 // in bytes; the start of a longer text decides
-	words := strings.TrimFunc(folded(text[:min(len(text), maxPlaceholderLength)]), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	return text != "" && (placeholderText.MatchString(words) || placeholderNote.MatchString(words))
+	const readLength = 48 // in bytes; the start of a longer text decides
+	words := strings.TrimFunc(folded(text[:min(len(text), readLength)]), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	isShort := len(words) <= len("fill this in later")
+	return text != "" && ((isShort && placeholderText.MatchString(words)) || placeholderStart.MatchString(words))
 }
 
 // explanationColumns are the columns whose cells explain something to the reader.
@@ -60,9 +62,10 @@ func placeholdersIn(p *check.Pass, d *corpus.Document) {
 	}
 	for _, t := range d.SchemaTables {
 		for _, column := range explanationColumns {
+			what := "text for the column “" + column + "”"
 			for _, row := range t.Rows {
 				if cell := t.Cell(row, column); cell != nil && t.Schema.Name != "manifest" { // its titles are copies
-					report(cell, 0, len(cell.Prose.Text), "text for the column “"+column+"”")
+					report(cell, 0, len(cell.Prose.Text), what)
 				}
 			}
 		}
