@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -90,14 +91,13 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	o.setLayout(s, list)
-	var b bytes.Buffer
-	if err := list.Write(&b, o.format); err != nil {
+	if err := o.writeExport(s, list); err != nil {
 		return err
 	}
 	if list.Omitted > 0 && o.diff == "" {
 		o.warn("%d of %d items are left out, because GitHub allows only %d characters: select fewer items, or use --format markdown", list.Omitted, list.Omitted+len(list.Items), review.GitHubLimit)
 	}
-	return o.writeExport(s, o.format, o.output, b.Bytes(), len(list.Items))
+	return nil
 }
 
 // completeFilter resolves the paths of --document, and adds --since and --paths-from to the filter.
@@ -209,21 +209,26 @@ func (o *reviewExportOptions) setLayout(s *workspace.Snapshot, list *review.List
 	}
 }
 
-// writeExport writes an export to its file, or to stdout.
-func (o *reviewExportOptions) writeExport(s *workspace.Snapshot, format, output string, content []byte, items int) error {
-	if output == "" || output == "-" {
-		if format == "github" {
-			format = "markdown" // for the body of a pull request, and no commands
+// writeExport writes a list to its file, or to stdout.
+func (o *reviewExportOptions) writeExport(s *workspace.Snapshot, list *review.List) error {
+	if o.output == "" || o.output == "-" {
+		escaping := o.format
+		if o.format == "github" {
+			escaping = "markdown" // for the body of a pull request, and no commands
 		}
-		return o.env.out.Send(format, content)
+		return o.env.out.Encode(escaping, func(w io.Writer) error { return list.Write(w, o.format) })
 	}
-	if err := s.CheckNotInput(output); err != nil {
+	if err := s.CheckNotInput(o.output); err != nil {
 		return err
 	}
-	if err := workspace.WriteOutput(output, content); err != nil {
+	var b bytes.Buffer
+	if err := list.Write(&b, o.format); err != nil {
 		return err
 	}
-	o.note("wrote %s to %s", plaintext.Count(items, "item"), output)
+	if err := workspace.WriteOutput(o.output, b.Bytes()); err != nil {
+		return err
+	}
+	o.note("wrote %s to %s", plaintext.Count(len(list.Items), "item"), o.output)
 	return nil
 }
 

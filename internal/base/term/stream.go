@@ -129,13 +129,42 @@ func (l *lineState) startsCommand(r rune) bool {
 	return found
 }
 
-// Encode sends the complete output of an encoder.
+// Encode sends the output of an encoder. JSON can be very long, so it is sent in parts. Other
+// formats are sent at the end, because [Stream.Send] may refuse them.
 func (s *Stream) Encode(format string, write func(io.Writer) error) error {
+	if isJSON(format) {
+		lines := &lineWriter{send: func(lines []byte) error { return s.Send(format, lines) }}
+		if err := write(lines); err != nil {
+			return err
+		}
+		return lines.send(lines.rest)
+	}
 	var b bytes.Buffer
 	if err := write(&b); err != nil {
 		return err
 	}
 	return s.Send(format, b.Bytes())
+}
+
+func isJSON(format string) bool { return format == "json" || format == "sarif" || format == "gitlab" }
+
+// A lineWriter sends only whole lines, so that no character or runner command is split.
+type lineWriter struct {
+	send func(lines []byte) error
+	rest []byte // the start of the next line
+}
+
+// Write implements [io.Writer].
+func (w *lineWriter) Write(p []byte) (int, error) {
+	end := bytes.LastIndexByte(p, '\n') + 1
+	if end > 0 {
+		if err := w.send(append(w.rest, p[:end]...)); err != nil {
+			return 0, err
+		}
+		w.rest = w.rest[:0]
+	}
+	w.rest = append(w.rest, p[end:]...)
+	return len(p), nil
 }
 
 // Send writes output in a format. Machine-readable output keeps its exact meaning.
@@ -144,7 +173,7 @@ func (s *Stream) Send(format string, content []byte) error {
 	switch {
 	case format == "github":
 		to = &Stream{Out: s.Out, GitHubRunner: s.GitHubRunner, commands: true}
-	case slices.Contains([]string{"json", "sarif", "gitlab"}, format):
+	case isJSON(format):
 		content = s.escapeJSON(content)
 	case format == "text" || format == "concise" || s.TTY:
 		to = s

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,5 +90,25 @@ func TestMachineFormats(t *testing.T) {
 	}
 	if out, err := print("patch", &Stream{GitHubRunner: true}); out != "" || err == nil || !strings.Contains(err.Error(), "write the output to a file") {
 		t.Errorf("a patch reaches the runner: %q, %v", out, err)
+	}
+}
+
+// TestJSONInParts checks that escaping doesn't depend on where an encoder splits its output.
+func TestJSONInParts(t *testing.T) {
+	const text = "[\n  \"\u202e ##[add-mask]\",\n  \"\U000E0041\"\n]"
+	const want = "[\n  \"\\u202e ##\\u005badd-mask]\",\n  \"\\udb40\\udc41\"\n]"
+	for size := 1; size <= len(text); size++ {
+		var out strings.Builder
+		err := (&Stream{Out: &out, GitHubRunner: true}).Encode("json", func(w io.Writer) error {
+			for part := range slices.Chunk([]byte(text), size) {
+				if _, err := w.Write(part); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if out.String() != want || err != nil {
+			t.Errorf("in parts of %d bytes: got %q and %v, want %q", size, out.String(), err, want)
+		}
 	}
 }
