@@ -19,15 +19,22 @@ const (
 	serverMemory  = 1 << 30
 )
 
-// memoryGoal is the memory for the running command.
+// memoryGoal is the memory for the running command, or 0 if atelier doesn't pace the collector.
 var memoryGoal atomic.Int64
 
 // paceGC lets garbage fill the room below memoryGoal, because collecting it earlier only costs
 // time.
 func paceGC() {
 	memoryGoal.Store(defaultMemory)
-	debug.SetGCPercent(400)
+	debug.SetGCPercent(-1)
 	limitMemory(struct{}{})
+}
+
+// setMemoryGoal changes the goal. A server also collects far below its goal, because it would keep its garbage for hours.
+func setMemoryGoal(bytes int64) {
+	if memoryGoal.CompareAndSwap(defaultMemory, bytes) && bytes == serverMemory {
+		debug.SetGCPercent(400)
+	}
 }
 
 // limitMemory sets the memory limit, now and after each collection. If the data in use comes

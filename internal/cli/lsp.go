@@ -33,7 +33,7 @@ unless you name one with -C.`,
 }
 
 func (o *lspOptions) run(ctx context.Context, _ []string) error {
-	memoryGoal.Store(serverMemory)
+	setMemoryGoal(serverMemory)
 	options := workspace.Options{Dir: o.root, ConfigFile: o.config, CacheSize: serverCacheSize}
 	if o.root != "" { // report a wrong folder now, instead of ignoring every file
 		w, err := workspace.Open(options)

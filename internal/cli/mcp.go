@@ -33,7 +33,7 @@ read-only tools, which are limited to the corpus:
 }
 
 func (o *mcpOptions) run(ctx context.Context, _ []string) error {
-	memoryGoal.Store(serverMemory)
+	setMemoryGoal(serverMemory)
 	w, err := o.openWorkspace(workspace.Options{CacheSize: serverCacheSize})
 	if err != nil {
 		return err

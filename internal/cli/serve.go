@@ -49,7 +49,7 @@ func (o *serveOptions) run(ctx context.Context, _ []string) error {
 	if err != nil {
 		return fmt.Errorf("--addr takes HOST:PORT, such as 127.0.0.1:9000: %w", err)
 	}
-	memoryGoal.Store(serverMemory)
+	setMemoryGoal(serverMemory)
 	dir := o.root
 	if dir != "" { // the current folder may be deleted and created again
 		if dir, err = filepath.Abs(dir); err != nil {
