@@ -92,8 +92,8 @@ func replaceWords(file *source.File, span source.Span, text string) diag.Edit {
 	return edit(file, span, wrapLike(file.Slice(span), text))
 }
 
-// lineBreak includes the indentation and the quote markers of the next line.
-var lineBreak = regexp.MustCompile(`[ \t]*\n[ \t>]*`)
+// lineBreak includes the marker of a hard break, and the indentation and quote markers of the next line.
+var lineBreak = regexp.MustCompile(`[ \t]*\\?\n[ \t>]*`)
 
 // wrapLike breaks text at about the places at which old has line breaks.
 func wrapLike(old, text string) string {
