@@ -131,10 +131,25 @@ func (p *Plan) brokenReferences(old, now *corpus.Document) (broken []Place) {
 		found := places[want]
 		i, _ := slices.BinarySearchFunc(found, span.Start, func(s source.Span, at int) int { return s.End - at })
 		if i == len(found) || found[i].Start > span.End {
-			broken = append(broken, placeAt(old.File, ref.Span.Start, fmt.Sprintf("“%s” would no longer mean %s", ref.Text, want.name)))
+			broken = append(broken, placeAt(old.File, ref.Span.Start, p.whyBroken(ref, want.name)))
 		}
 	}
 	return broken
+}
+
+// whyBroken says why a reference would lose its target.
+func (p *Plan) whyBroken(ref *corpus.Reference, target corpus.Name) string {
+	var title string
+	switch {
+	case ref.Principle != nil:
+		title = p.titles[ref.Principle.Heading]
+	case ref.Core != nil:
+		title = p.titles[ref.Core.Heading]
+	}
+	if m := ref.Mention; title != "" && m != nil && m.InCode && m.Path == "" {
+		return fmt.Sprintf("`%s %s` would be read as code; remove the backticks", ref.Text, title)
+	}
+	return fmt.Sprintf("“%s” would no longer mean %s", ref.Text, target)
 }
 
 // isReplaced reports whether the plan deletes a reference on purpose, or the title that contains it.
