@@ -92,7 +92,7 @@ func (r *reader) branding(pair *ast.MappingValueNode, otherKeys []string) {
 		}
 		otherKeys = append(otherKeys, key.name)
 	}
-	r.errorf(pair.Key, "unknown key %q in site%s", name, r.known.DidYouMean(name, append(otherKeys, "copy")))
+	r.unknownKey(pair.Key, name, " in site", append(otherKeys, "copy"))
 }
 
 func (r *reader) brandingValue(key brandingKey, pair *ast.MappingValueNode) string {

@@ -103,6 +103,8 @@ func TestErrorLocations(t *testing.T) {
 		"collections: [\"[\"]\n":                 "x.yaml:1:15: \"[\" isn't a valid glob",
 		"ignore: /abs\n":                         "x.yaml:1:9: \"/abs\": globs must be relative",
 		"manifest: ../up.md\n":                   "x.yaml:1:11: manifest must be a path inside",
+		"import:\n  origin: x\n":                 "x.yaml:2:3: unknown key \"origin\" in import; use domains or from",
+		"site:\n  footer: Ask: me\n":             "x.yaml:2:11: mapping value is not allowed in this context; put a text with a colon in quotes",
 		"site:\n  tilte: x\n":                    "x.yaml:2:3: unknown key \"tilte\" in site",
 		"nope: 1\nsite: 2\n":                     "x.yaml:2:7: site must contain",
 		"ignores:\n  - rule: link\n":             "x.yaml:2:5: each entry in ignores needs",

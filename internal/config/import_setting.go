@@ -37,7 +37,7 @@ func (r *reader) importSetting(n ast.Node) {
 		case "domains":
 			r.texts(pair.Value, "import.domains", &setting.Domains)
 		default:
-			r.errorf(pair.Key, "unknown key %q in import%s", name, r.known.DidYouMean(name, []string{"from", "domains"}))
+			r.unknownKey(pair.Key, name, " in import", []string{"from", "domains"})
 		}
 		r.config.Origins["import."+name] = r.origin(pair.Key)
 	}

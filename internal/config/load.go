@@ -91,7 +91,11 @@ func syntaxError(name string, err error) error {
 	var problem yaml.Error
 	if errors.As(err, &problem) && problem.GetToken() != nil && problem.GetToken().Position != nil {
 		at := problem.GetToken().Position
-		return &Error{name, at.Line, at.Column, problem.GetMessage()}
+		message := problem.GetMessage()
+		if strings.HasPrefix(message, "mapping value is not allowed") {
+			message += "; put a text with a colon in quotes, or correct the indentation"
+		}
+		return &Error{name, at.Line, at.Column, message}
 	}
 	message, _, _ := strings.Cut(err.Error(), "\n")
 	return &Error{name, 1, 1, message}
@@ -136,7 +140,7 @@ func (r *reader) top(n ast.Node) {
 			for _, k := range keys {
 				names = append(names, k.name)
 			}
-			r.errorf(pair.Key, "unknown key %q%s", name, r.known.DidYouMean(name, names))
+			r.unknownKey(pair.Key, name, "", names)
 			continue
 		}
 		if seen[name] {
@@ -147,6 +151,12 @@ func (r *reader) top(n ast.Node) {
 		r.config.Origins[name] = r.origin(pair.Key)
 		keys[i].read(r, pair.Value)
 	}
+}
+
+// unknownKey reports a key with the closest valid one, or else with all of them. where is "" or like " in site".
+func (r *reader) unknownKey(n ast.Node, name, where string, valid []string) {
+	all := "; use " + plaintext.List(slices.Sorted(slices.Values(valid)), "or")
+	r.errorf(n, "unknown key %q%s%s", name, where, cmp.Or(r.known.DidYouMean(name, valid), all))
 }
 
 // uncheckedLinks reads link prefixes, and keeps their locations for [Config.ValidateUncheckedLinks].
@@ -325,7 +335,7 @@ func (r *reader) ignores(n ast.Node) {
 			case "reason":
 				ignore.Reason, _ = r.text(pair.Value, "reason")
 			default:
-				r.errorf(pair.Key, "unknown key %q in ignores%s", name, r.known.DidYouMean(name, []string{"rule", "paths", "reason"}))
+				r.unknownKey(pair.Key, name, " in ignores", []string{"rule", "paths", "reason"})
 			}
 		}
 		if gone || len(r.problems) > before {

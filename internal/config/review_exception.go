@@ -73,7 +73,7 @@ func (r *reader) exception(n ast.Node) {
 		case "until":
 			e.Until, hasUntil = r.expiry(pair.Value), true
 		default:
-			r.errorf(pair.Key, "unknown key %q in exceptions%s", name, r.known.DidYouMean(name, []string{"item", "paths", "reason", "by", "until"}))
+			r.unknownKey(pair.Key, name, " in exceptions", []string{"item", "paths", "reason", "by", "until"})
 		}
 	}
 	switch {

@@ -33,7 +33,7 @@ func (c *Corpus) siteFileProblem(name string) string {
 	target, _ := c.tree.Resolve(name)
 	switch {
 	case !exists:
-		return "it doesn't exist"
+		return "the corpus root has no such file"
 	case isFolder:
 		return "it is a folder"
 	case target != name:
