@@ -97,6 +97,7 @@ func (s *builder) home() view {
 	} else {
 		p.Groups = s.homeDomains()
 	}
+	p.Groups = append(p.Groups, s.homeContents()...)
 	p.Review = s.index.Checklists
 	p.Questions = s.homeQuestions(url)
 	p.Changes = s.changesURL()

@@ -56,10 +56,15 @@ func (s *builder) nodeLink(n *nav.Node, from string) row {
 	return row{Text: s.nodeLabel(n), URL: s.documentLink(from, n.Document)}
 }
 
-// homeContents lists the top level of the tree. The names of its first entries are below each section.
+// homeContents lists the top level of the tree. The names of its first entries are below each section. Next to
+// principles, it lists only the entries with ordinary pages, because the site links to the others elsewhere.
 func (s *builder) homeContents() []homeGroup {
 	var rows []row
+	isOrdinary := func(page *nav.Node) bool { return page.Document.Kind == corpus.KindPage }
 	for _, n := range s.navigation().Root.Children {
+		if s.corpus.HasDomains() && !slices.ContainsFunc(n.Pages(), isOrdinary) {
+			continue
+		}
 		link := s.nodeLink(n.First(), routes.HomePage)
 		link.Text, link.Below = s.nodeLabel(n), brief(strings.Join(xslices.Map(n.Children, s.nodeLabel), ", "))
 		if link.URL != routes.HomePage || len(n.Children) > 0 {
