@@ -50,7 +50,7 @@ func (o *adoptOptions) run(ctx context.Context, _ []string) error {
 	}
 	defer s.Workspace().Close()
 	if s.HasBaseline() {
-		return fmt.Errorf("%s already exists, so nothing was written; to replace it, run atelier baseline write%s", check.BaselineFile, rootFlag(o.root))
+		return fmt.Errorf("%s already exists, so nothing was written; to replace it, run atelier baseline write%s", check.BaselineFile, workspace.RootFlag(o.root))
 	}
 	var files []source.Change
 	text := ""
@@ -83,7 +83,9 @@ func (o *adoptOptions) run(ctx context.Context, _ []string) error {
 
 // firstSteps tells the user what to do after adopting atelier.
 func (o *adoptOptions) firstSteps(c *corpus.Corpus, hasFindings bool) {
-	step := func(what, command string) { o.note("  %s:\n    atelier %s%s", what, command, rootFlag(o.root)) }
+	step := func(what, command string) {
+		o.note("  %s:\n    atelier %s%s", what, command, workspace.RootFlag(o.root))
+	}
 	o.note("\nFrom now on, atelier check fails only for new mistakes. Next steps:")
 	step("Commit the new files, and add the check to CI (github or gitlab)", "init --ci github")
 	if hasFindings {

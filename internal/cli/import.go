@@ -77,7 +77,7 @@ func (o *importOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	if o.check {
-		return failWithFindings("the imported principles are out of date; run atelier import --update%s", rootFlag(o.root))
+		return failWithFindings("the imported principles are out of date; run atelier import --update%s", workspace.RootFlag(o.root))
 	}
 	o.summarize(plan)
 	return nil
@@ -94,7 +94,7 @@ func (o *importOptions) summarize(plan *workspace.ImportPlan) {
 		}
 	}
 	if plan.Before == nil || plan.Before.Import == nil {
-		o.note("next: run atelier agents sync%s, and commit the files", rootFlag(o.root))
+		o.note("next: run atelier agents sync%s, and commit the files", workspace.RootFlag(o.root))
 	}
 }
 

@@ -105,12 +105,13 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 		o.note("listed your documents in %s; make sure that the oldest come first", rows[0].Path)
 	}
 	if wasPlain && before.Lists(".") {
-		o.note(`from now on atelier reads only the corpus; to keep checking all other Markdown files, add collections: ["**/*.md"] to %s`, path.Join(filepath.ToSlash(dir), config.FileName))
+		o.warn("your other Markdown files are no longer checked or published; to keep them, put this line in %s:\n  collections: [\"**/*.md\"]",
+			path.Join(filepath.ToSlash(dir), config.FileName))
 	}
 	if top, folder := workspace.RepositoryOf(dir); folder != "" && scaffold.HasCI(os.DirFS(top)) {
 		o.warn("this is a separate corpus; make sure that your CI job also runs atelier check -C %s", strings.TrimSuffix(folder, "/"))
 	}
-	o.note(`next: atelier new domain NAME "Title of a Principle"%s`, rootFlag(dir))
+	o.note(`next: atelier new domain NAME "Title of a Principle"%s`, workspace.RootFlag(dir))
 	return nil
 }
 

@@ -114,6 +114,6 @@ func (a *app) addDocument(ctx context.Context, s *workspace.Snapshot, file sourc
 	if err := a.applyListed(s, changes, notes); err != nil {
 		return err
 	}
-	a.note("to see what is left to write, run atelier check %s%s", file.Path, rootFlag(a.root))
+	a.note("to see what is left to write, run atelier check %s%s", file.Path, workspace.RootFlag(a.root))
 	return nil
 }

@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"io"
-	"path"
 
 	"atelier/internal/base/jsonio"
 	"atelier/internal/base/term"
@@ -38,12 +37,4 @@ func (a *app) notes(lines []string) {
 	for _, line := range lines {
 		a.note("%s", line)
 	}
-}
-
-// rootFlag returns the -C flag that a suggested command needs, or "".
-func rootFlag(dir string) string {
-	if path.Clean(dir) == "." {
-		return ""
-	}
-	return " -C " + dir
 }

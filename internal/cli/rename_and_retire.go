@@ -187,7 +187,7 @@ func (o *refactorOptions) report(ctx context.Context, w *workspace.Workspace, re
 	}
 	open, _ := findings.NotBaselined()
 	if errors, warnings, _ := diag.Count(open); errors+warnings > 0 {
-		o.note("%s left; to see what to do, run atelier check%s", plaintext.Count(errors+warnings, "finding"), rootFlag(o.root))
+		o.note("%s left; to see what to do, run atelier check%s", plaintext.Count(errors+warnings, "finding"), workspace.RootFlag(o.root))
 	}
 	return nil
 }

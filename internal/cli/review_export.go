@@ -7,6 +7,9 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -229,6 +232,9 @@ func (o *reviewExportOptions) writeExport(s *workspace.Snapshot, list *review.Li
 		return err
 	}
 	o.note("wrote %s to %s", plaintext.Count(len(list.Items), "item"), o.output)
+	if extension := strings.TrimPrefix(filepath.Ext(o.output), "."); extension != o.format && slices.Contains([]string{"json", "csv"}, extension) {
+		o.warn("the file has the format %s; to match its name, add --format %s", o.format, extension)
+	}
 	return nil
 }
 

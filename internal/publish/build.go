@@ -69,7 +69,7 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 		options.Findings = found
 	}
 	if site.Broken(found) {
-		result.Notes = append(result.Notes, report.Summary(findings)+"; to see the errors, run atelier check")
+		result.Notes = append(result.Notes, report.Summary(findings)+"; to see the errors, run atelier check"+s.Workspace().RootFlag())
 		if o.Strict {
 			return result, ErrCorpusHasErrors
 		}

@@ -17,6 +17,17 @@ import (
 	"atelier/internal/safefs"
 )
 
+// RootFlag returns " -C DIR" for a command that a message suggests. It is "" if dir is "" or the current folder.
+func RootFlag(dir string) string {
+	if filepath.Clean(dir) == "." {
+		return ""
+	}
+	return " -C " + dir
+}
+
+// RootFlag is like the function [RootFlag], for [Options.Dir].
+func (w *Workspace) RootFlag() string { return RootFlag(w.options.Dir) }
+
 // DisplayPath converts a path from the root into a path from the current folder.
 func (w *Workspace) DisplayPath(name string) string {
 	full := filepath.Join(w.dir, filepath.FromSlash(name))

@@ -131,7 +131,7 @@ func (s *Snapshot) RequireCorpus() error {
 	case len(cfg.Corpora) > 0:
 		return fmt.Errorf("%s has no corpus of principles, but %s does: name it with -C", w.dir, w.DisplayPath(cfg.Corpora[0]))
 	}
-	return fmt.Errorf("%s has no corpus of principles yet: start one with atelier init principles", w.dir)
+	return fmt.Errorf("%s has no corpus of principles yet: start one with atelier init %s, and then use -C %[2]s", w.dir, w.DisplayPath("principles"))
 }
 
 // RequirePrinciples is like [Snapshot.RequireCorpus], but accepts plain Markdown with a domain.
@@ -159,7 +159,7 @@ func (s *Snapshot) RequireCompleteImport() error {
 	if len(damaged) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the imported rules are incomplete, because %s is missing or invalid; restore it with git, or run atelier import --update", damaged[0])
+	return fmt.Errorf("the imported rules are incomplete, because %s is missing or invalid; restore it with git, or run atelier import --update%s", damaged[0], s.workspace.RootFlag())
 }
 
 // ScopeNotes returns sentences for the user about which folders were read or skipped.
@@ -170,7 +170,7 @@ func (s *Snapshot) ScopeNotes() []string {
 		notes = append(notes, fmt.Sprintf("Skipping %s, which is a separate corpus. To use it, run the command again with -C %[1]s", w.DisplayPath(folder)))
 	}
 	if cfg.Plain && cfg.File == "" && len(cfg.Corpora) == 0 {
-		notes = append(notes, "Reading all Markdown files. "+nextStep(cfg))
+		notes = append(notes, "Reading all Markdown files. "+nextStep(cfg)+w.RootFlag())
 	}
 	for _, folder := range s.corpus.SkippedFolders() {
 		notes = append(notes, fmt.Sprintf("Skipping %s, because its name starts with _ or a dot", w.DisplayPath(folder)))
