@@ -197,7 +197,7 @@ func (n *Container) setTitle(title string, at int) {
 func allowsContainer(at int, pc parser.Context) bool {
 	e := budgetOf(pc)
 	if len(pc.OpenedBlocks()) >= maxDepth {
-		return e.spend(e.left+1, at, fmt.Sprintf("admonitions and tabs are nested more than %d levels deep", maxDepth))
+		e.exhaust(at, fmt.Sprintf("admonitions and tabs are nested more than %d levels deep", maxDepth))
 	}
 	return e.spend(containerCost, at, "the document has too many admonitions and tabs")
 }

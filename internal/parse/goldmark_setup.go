@@ -34,10 +34,12 @@ func parserFor(name, content string) parser.Parser {
 func newMarkdown(links bareLinks) parser.Parser {
 	blocks := parser.DefaultBlockParsers()
 	for i, p := range blocks {
-		switch block := p.Value.(parser.BlockParser); string(block.Trigger()) {
-		case "~`":
+		switch block := p.Value.(parser.BlockParser); block {
+		case parser.NewBlockquoteParser(), parser.NewListItemParser():
+			blocks[i].Value = boundedNesting{block}
+		case parser.NewFencedCodeBlockParser():
 			blocks[i].Value = &fenceWatcher{block}
-		case "<":
+		case parser.NewHTMLBlockParser():
 			blocks[i].Value = withoutComponents{markdownInHTML{wholePre{block}}}
 		}
 	}
@@ -80,7 +82,7 @@ func newMarkdown(links bareLinks) parser.Parser {
 			util.Prioritized(importParser{}, 50),
 		),
 		parser.WithBlockParsers(util.Prioritized(mathBlocks{}, 750)),
-		parser.WithBlockParsers(util.Prioritized(boundedFootnotes{gfmFootnotes{extension.NewFootnoteBlockParser()}}, 999)),
+		parser.WithBlockParsers(util.Prioritized(boundedNesting{boundedFootnotes{gfmFootnotes{extension.NewFootnoteBlockParser()}}}, 999)),
 		parser.WithASTTransformers(util.Prioritized(extension.NewFootnoteASTTransformer(), 999)),
 	)
 }

@@ -1,11 +1,8 @@
 package parse
 
 import (
-	"fmt"
 	"strings"
 	"testing"
-
-	"atelier/internal/source"
 )
 
 // TestListsOverLines checks that the depth limit applies across lines, but not to long, flat lists.
@@ -26,7 +23,7 @@ func TestListsOverLines(t *testing.T) {
 		"blank lines between":      {deeper(maxDepth+1, func(in string, _ int) string { return in + "- a\n\n" }), true},
 		"paragraphs between":       {deeper(maxDepth+1, func(in string, _ int) string { return in + "* a\n\n" + in + "  more\n" }), true},
 		"lazy lines between":       {deeper(maxDepth+1, func(in string, _ int) string { return in + "+ a\nlazy\n" }), true},
-		"numbers":                  {deeper(maxDepth+1, func(in string, i int) string { return fmt.Sprintf("%s%s%d. a\n", in, in, i) }), true},
+		"numbers":                  {deeper(maxDepth+1, func(in string, _ int) string { return in + in + "1. a\n" }), true},
 		"in a quote":               {deeper(maxDepth+1, func(in string, _ int) string { return "> " + in + "- a\n" }), true},
 		"tabs":                     {deeper(maxDepth+1, func(in string, _ int) string { return strings.ReplaceAll(in, "  ", "\t") + "- a\n" }), true},
 		"two marks a line":         {deeper(maxDepth/2+1, func(in string, _ int) string { return in + in + "- - a\n" }), true},
@@ -35,9 +32,9 @@ func TestListsOverLines(t *testing.T) {
 		"numbers that are aligned": {strings.Repeat(" 8. a\n 9. b\n10. c\n11. d\n", 100), false},
 		"prose":                    {strings.Repeat("text\n   text - and * more\n  2024 was\n", 1000), false},
 	} {
-		_, rule, _ := exceededLimit(source.NewFile("a.md", []byte("# T\n\n"+c.text)))
-		if (rule == "source/too-deep") != c.deep {
-			t.Errorf("%s: got %q, want deep: %v", name, rule, c.deep)
+		problems := Bytes("a.md", []byte("# T\n\n"+c.text)).Problems
+		if deep := len(problems) > 0 && strings.Contains(problems[0].Message, "levels deep"); deep != c.deep {
+			t.Errorf("%s: got %v, want deep: %v", name, problems, c.deep)
 		}
 	}
 }

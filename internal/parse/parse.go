@@ -77,8 +77,7 @@ func File(file *source.File, prefixes ...string) *Document {
 func parseFile(file *source.File, prefixes []string, masked []source.Span) *Document {
 	d := newDocument(file)
 	d.prefixes, d.masked = prefixes, masked
-	if at, rule, message := exceededLimit(file); rule != "" {
-		d.problem(rule, at, message, "split the text into smaller parts")
+	if d.tooLarge() {
 		return d
 	}
 	body := d.readFrontMatter()

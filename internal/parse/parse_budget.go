@@ -2,15 +2,21 @@ package parse
 
 import (
 	"bytes"
+	"fmt"
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
 )
 
-// goldmark takes quadratic time for unmatched emphasis, footnotes, and missing cells. These can
-// only be counted during parsing, so wrappers around its parsers charge them to a budget.
+// goldmark takes quadratic time for deep nesting, unclosed links, unmatched emphasis, footnotes, and missing
+// cells. These can only be counted during parsing, so wrappers around its parsers charge them to a budget.
 const (
+	// maxDepth limits the nesting of quotes, list items, footnotes, admonitions, and tabs.
+	maxDepth = 100
+	// maxBrackets limits the open square brackets of a paragraph.
+	maxBrackets = 1000
 	// baseBudget is the base budget in steps. A step is one node visit, or a few nanoseconds.
 	baseBudget = 100_000
 	// budgetPerByte is the additional budget per byte.
@@ -36,6 +42,7 @@ type parseBudget struct {
 	message   string // the reason why it ran out
 	footnotes int    // definitions so far
 	bars      int    // escaped pipes in table code spans so far
+	brackets  int    // open square brackets of this block
 	marks     int    // emphasis marks of this block that goldmark still looks at
 	openers   []*parser.Delimiter
 }
@@ -53,6 +60,44 @@ func (e *parseBudget) spend(steps, at int, message string) bool {
 		e.spent, e.message = at, message
 	}
 	return e.spent < 0
+}
+
+// exhaust uses up the budget, because a limit is exceeded.
+func (e *parseBudget) exhaust(at int, message string) { e.spend(e.left+1, at, message) }
+
+// boundedNesting limits the depth of blocks that contain other blocks.
+type boundedNesting struct{ parser.BlockParser }
+
+// Open implements [parser.BlockParser].
+func (b boundedNesting) Open(parent ast.Node, reader text.Reader, pc parser.Context) (ast.Node, parser.State) {
+	_, segment := reader.PeekLine()
+	n, state := b.BlockParser.Open(parent, reader, pc)
+	if n != nil && len(pc.OpenedBlocks()) >= maxDepth && depthOf(parent) >= maxDepth {
+		budgetOf(pc).exhaust(segment.Start, fmt.Sprintf("quotes, lists, and similar blocks are nested more than %d levels deep", maxDepth))
+	}
+	if n != nil && budgetOf(pc).spent >= 0 {
+		return n, parser.NoChildren
+	}
+	return n, state
+}
+
+// Continue implements [parser.BlockParser]. It charges for blank lines, which need no marker to stay in a block.
+func (b boundedNesting) Continue(node ast.Node, reader text.Reader, pc parser.Context) parser.State {
+	line, segment := reader.PeekLine()
+	if util.IsBlank(line) && !budgetOf(pc).spend(containerLineCost, segment.Start, "the document has too many blank lines in nested blocks") {
+		return parser.Close
+	}
+	return b.BlockParser.Continue(node, reader, pc)
+}
+
+// depthOf returns the number of levels down to a block. A list and its item are one level.
+func depthOf(block ast.Node) (depth int) {
+	for ; block.Parent() != nil; block = block.Parent() {
+		if block.Kind() != ast.KindList {
+			depth++
+		}
+	}
+	return depth
 }
 
 // boundedMarks charges for emphasis and strikethrough markers.
@@ -185,15 +230,44 @@ type boundedLinks struct {
 // Parse implements [parser.InlineParser].
 func (b boundedLinks) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
 	line, segment := block.PeekLine()
-	if line[0] != ']' {
-		return b.InlineParser.Parse(parent, block, pc)
-	}
-	if !budgetOf(pc).spend(linesOf(parent)/linesPerStep, segment.Start, "this paragraph has too many links") {
+	e := budgetOf(pc)
+	if e.spent >= 0 {
 		return nil
 	}
 	n := b.InlineParser.Parse(parent, block, pc)
-	budgetOf(pc).spend(urlByteCost*max(0, targetLength(n)-freeURLBytes), segment.Start, "the document uses very long link definitions too often")
+	if line[0] != ']' {
+		if n != nil {
+			e.brackets++
+		}
+		if e.brackets > maxBrackets {
+			e.exhaust(segment.Start, fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets))
+		}
+		return n
+	}
+	e.brackets = max(0, e.brackets-1)
+	e.spend(linesOf(parent)/linesPerStep, segment.Start, "this paragraph has too many links")
+	if bytes.HasPrefix(line, []byte("](")) && !isInlineLink(n) { // goldmark may have read the whole line
+		e.spend(len(line), segment.Start, "this paragraph has too many unclosed links")
+	}
+	e.spend(urlByteCost*max(0, targetLength(n)-freeURLBytes), segment.Start, "the document uses very long link definitions too often")
 	return n
+}
+
+// CloseBlock implements [parser.CloseBlocker].
+func (b boundedLinks) CloseBlock(parent ast.Node, block text.Reader, pc parser.Context) {
+	budgetOf(pc).brackets = 0
+	b.CloseBlocker.CloseBlock(parent, block, pc)
+}
+
+// isInlineLink reports whether a node is a link or an image that has its destination in parentheses.
+func isInlineLink(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.Link:
+		return n.Reference == nil
+	case *ast.Image:
+		return n.Reference == nil
+	}
+	return false
 }
 
 // targetLength returns the length of the destination and the title of a link or an image, or 0.

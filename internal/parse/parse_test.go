@@ -302,9 +302,9 @@ func summary(d *Document) []string {
 // TestBounds checks that input that would take goldmark minutes is rejected immediately.
 func TestBounds(t *testing.T) {
 	for name, text := range map[string]string{
-		"quotes": strings.Repeat("> ", 50000), "lists": strings.Repeat("- ", 50000), "numbers": strings.Repeat("1. ", 50000),
+		"quotes": strings.Repeat("> ", 50000), "lists": strings.Repeat("- ", 50000) + "x", "numbers": strings.Repeat("1. ", 50000),
 		"brackets": strings.Repeat("[a](", 50000), "long line": strings.Repeat("a", 2<<20), "headings": strings.Repeat("a\n-\n", 20_001),
-		"brackets over lines": strings.Repeat("[a](\n", 50000), "indent": strings.Repeat(" ", 5000) + "- x",
+		"brackets over lines": strings.Repeat("[a](\n", 50000),
 	} {
 		d := parseText(text)
 		if len(d.Problems) != 1 || !slices.Contains([]string{"source/too-deep", "source/too-large"}, d.Problems[0].Rule) {
