@@ -228,11 +228,24 @@ func (r *tableReader) wrongDelimiter(lines []source.Span, columns int) *diag.Dia
 		return found.Say("this line is indented too far, so this isn't a table").Help("align the line with the header")
 	}
 	if len(rows) > 0 && r.fits(rows, cells) {
-		text := "|" + strings.Repeat("---|", cells)
+		text := resizedDelimiter(found.Target, cells)
 		found.Suggest(changeTo(text), delimiter, text).SafeIf(!strings.Contains(found.Target, ":"))
 	}
 	return found.Say("this line has %s, but the header has %d, so this isn't a table", plaintext.Count(columns, "cell"), cells).
 		Help("give both lines the same number of cells")
+}
+
+// resizedDelimiter returns a delimiter row with another number of cells. It keeps the alignment of the first ones.
+func resizedDelimiter(row string, cells int) string {
+	text, old := "|", parse.SplitRow(row)
+	for i := range cells {
+		if i < len(old) && strings.Contains(row[old[i].Start:old[i].End], ":") {
+			text += strings.TrimSpace(row[old[i].Start:old[i].End]) + "|"
+		} else {
+			text += "---|"
+		}
+	}
+	return text
 }
 
 // noDelimiter finds two rows of the same width without a table.

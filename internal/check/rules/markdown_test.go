@@ -32,7 +32,7 @@ func TestMarkdownFixes(t *testing.T) {
 		rule, before, after string
 		safe                bool
 	}{
-		{"broken-table", "| A | B | C |\n|---|---:|\n| 1 | 2 | 3 |\n", "| A | B | C |\n|---|---|---|\n| 1 | 2 | 3 |\n", false},
+		{"broken-table", "| A | B | C |\n|---|---:|\n| 1 | 2 | 3 |\n", "| A | B | C |\n|---|---:|---|\n| 1 | 2 | 3 |\n", false},
 		{"broken-table", "| A | B |\n|---|\n| 1 | 2 |", "| A | B |\n|---|---|\n| 1 | 2 |", true},
 		{"broken-table", "A | B\n=====\n", "", false},
 		{"broken-table", "| A | B |\n|---|---|\n| `1 | 2` |\n", "| A | B |\n|---|---|\n| `1 \\| 2` |\n", false},
