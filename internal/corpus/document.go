@@ -135,7 +135,7 @@ func (c *Corpus) DocumentsWithColumn(name string) []*Document {
 // [parse.Document.DamagesMarkup]. A deletion never counts, because it is meant to remove everything in its span.
 func (c *Corpus) DamagesMarkup(e diag.Edit) bool {
 	d := c.Summary(e.File.Path)
-	return d != nil && e.Text != "" && e.Span.Len() > 0 && d.Load().DamagesMarkup(e.Span)
+	return d != nil && e.Text != "" && e.Span.Len() > 0 && d.Load().DamagesMarkup(e.Span, e.Text)
 }
 
 // ViolationRow returns the syntax of one of the document's violations.

@@ -9,9 +9,9 @@ import (
 )
 
 // DamagesMarkup reports whether replacing some words of a paragraph, heading, or cell would delete or break markup.
-// That is a tag, a comment, an image, a footnote, a link, the label of a link, or one of two emphasis markers.
-// It is false for a span that has no words, such as a URL, or that isn't within one block.
-func (d *Document) DamagesMarkup(span source.Span) bool {
+// That is a tag, a comment, an image, a footnote, a link, the label of a link, a hard line break, or one of two
+// emphasis markers. It is false for a part of a block without words, such as a URL, and outside of one block.
+func (d *Document) DamagesMarkup(span source.Span, replacement string) bool {
 	b := blockAt(d.Blocks, span.Start)
 	if b == nil {
 		b = blockAt(d.HTMLBlocks, span.Start)
@@ -20,14 +20,20 @@ func (d *Document) DamagesMarkup(span source.Span) bool {
 		return false
 	}
 	pieces := b.Prose.piecesIn(span)
-	if len(pieces) == 0 {
+	if len(pieces) == 0 && span != b.Span {
 		return false
+	}
+	if hardBreaks(replacement) < hardBreaks(d.File.Slice(span)) {
+		return true
 	}
 	var markup strings.Builder // the source between the words
 	at := span.Start
 	for _, p := range pieces {
 		if link, ok := b.Prose.InLink(int(p.joined)); ok && link.Link.textIsLabel() {
 			return true
+		}
+		if isLineBreakTag := p.length != p.sourceLength && strings.HasPrefix(d.File.From(int(p.source)), "<"); isLineBreakTag {
+			continue // it reads as a space, but is markup
 		}
 		markup.WriteString(d.File.Text[at:max(at, int(p.source))] + " ")
 		at = min(int(p.source+p.sourceLength), span.End)
@@ -37,6 +43,8 @@ func (d *Document) DamagesMarkup(span source.Span) bool {
 	const harmless = "*_`\\> \t\n" // emphasis, code spans, escapes, and the start of a line in a quote
 	return strings.Trim(markup.String(), harmless) != "" || slices.ContainsFunc([]string{"**", "__", "*", "_", "`"}, isUnpaired)
 }
+
+func hardBreaks(text string) int { return strings.Count(text, "  \n") + strings.Count(text, "\\\n") }
 
 // piecesIn returns the pieces whose source overlaps a span.
 func (p *Prose) piecesIn(span source.Span) []piece {

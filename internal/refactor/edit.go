@@ -134,6 +134,14 @@ func escapeAt(b *parse.Block, offset int, text string) string {
 	return escapePipes(b, text)
 }
 
+// markdownAt is like escapeAt, for the Markdown of a heading. Code spans and HTML get only its plain text.
+func markdownAt(b *parse.Block, offset int, heading string) string {
+	if _, inCode := b.Prose.InCode(offset); inCode || b.InHTML {
+		return escapeAt(b, offset, parse.Bytes("", []byte("# "+heading)).Title)
+	}
+	return escapePipes(b, heading)
+}
+
 func escapePipes(b *parse.Block, text string) string {
 	if b.Table == nil {
 		return text

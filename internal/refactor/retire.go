@@ -159,7 +159,7 @@ func boundsRange(ref *corpus.Reference) bool {
 }
 
 // removeRepeats keeps only the first of two merged principles in a header, a heading, or a row. Prose
-// is left to the author.
+// is left to the author, and so is an entry with markup that would be lost.
 func (p *Plan) removeRepeats(d *corpus.Document, old, successor *corpus.Principle) {
 	first := map[any]*corpus.Principle{} // by block, or by row of a register
 	for _, ref := range writtenReferences(d) {
@@ -174,8 +174,9 @@ func (p *Plan) removeRepeats(d *corpus.Document, old, successor *corpus.Principl
 		if first[list] == nil {
 			first[list] = ref.Principle
 		} else if start, end := listEntry(ref); first[list] != ref.Principle && start < end && !boundsRange(ref) {
-			span := ref.Mention.Block.Prose.Span(start, end)
-			p.remove(d.File, replaceWords(d.File, span, "").Span)
+			if span := replaceWords(d.File, ref.Mention.Block.Prose.Span(start, end), "").Span; !d.DamagesMarkup(span, "") {
+				p.remove(d.File, span)
+			}
 		}
 	}
 }

@@ -207,9 +207,9 @@ func (p *Plan) rewriteLinkText(b *parse.Block, text parse.Inline, ref *corpus.Re
 	}
 	switch moved := p.newPath(ref.Path); {
 	case p.headings[h] != "" && old == h.Title:
-		p.add(replaceWords(file, span, escapePipes(b, p.headings[h])))
+		p.add(replaceWords(file, span, markdownAt(b, text.Start, p.headings[h])))
 	case p.headings[h] != "" && old == withoutNumber(h.Title):
-		p.add(replaceWords(file, span, escapePipes(b, withoutNumber(p.headings[h]))))
+		p.add(replaceWords(file, span, markdownAt(b, text.Start, withoutNumber(p.headings[h]))))
 	case p.titles[h] != "" && strings.HasSuffix(h.Title, ". "+old):
 		p.add(replaceWords(file, span, escapeAt(b, text.Start, p.titles[h])))
 	case moved == ref.Path || path.Ext(old) == "":

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/parse"
@@ -34,10 +35,15 @@ func fillCell(found *diag.Diagnostic, cell *parse.Block, text string) *diag.Diag
 // ragged reports whether a row has too many or too few cells, so its columns are unreliable.
 func ragged(row *parse.Row) bool { return row.Missing > 0 || row.Overflow.Len() > 0 }
 
-// sameRow reports whether two rows of a file differ only in spaces.
+// sameRow reports whether two rows of a file differ only in spaces that readers don't see.
 func sameRow(file *source.File, a, b *parse.Row) bool {
-	letters := func(row *parse.Row) string { return strings.Join(strings.Fields(file.Slice(row.Text)), "") }
-	return letters(a) == letters(b)
+	sameCell := func(x, y *parse.Block) bool {
+		if len(x.Prose.Code()) > 0 {
+			return file.Slice(x.Span) == file.Slice(y.Span)
+		}
+		return plaintext.OneLine(file.Slice(x.Span)) == plaintext.OneLine(file.Slice(y.Span))
+	}
+	return slices.EqualFunc(a.Cells, b.Cells, sameCell) && file.Slice(a.Overflow) == file.Slice(b.Overflow)
 }
 
 // rowLine returns a row with its newline, so that a fix can remove it.
