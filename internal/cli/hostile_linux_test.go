@@ -144,6 +144,10 @@ func hostileInputs() map[string]func(size int) map[string]string {
 	page("blank lines in nested lists", strings.Repeat("- ", 99)+"a", "\n")
 	page("nested footnotes", "", "[^a]: ")
 	page("nested lists", "", "- 1. ")
+	page("escaped backticks", "", "\\```\n")
+	page("tildes", "a ", "~")
+	page("hosts without a name", "", "_www.")
+	page("lists after open code", "", "a `\n1. b\n# c\n")
 	page("images", "", "![a ")
 	page("links without end", "", "[a](")
 	page("links", "", "[a](b.md) ")
@@ -218,6 +222,12 @@ func hostileInputs() map[string]func(size int) map[string]string {
 	numbered("unknown ids in a register", "| Decision | Title |\n|--|--|\n", "| D-1%d | as in D-7%d |\n")
 	page("paths", "", "`domains/none/x` ")
 	page("ignored rules", "", "<!-- atelier:ignore link/dangling: x -->\n\n`domains/none/x`\n\n")
+	out["one long title"] = func(size int) map[string]string {
+		return onePage("See [a](b \"" + strings.Repeat("a\n", size/2) + "\")")
+	}
+	out["one end for all comments"] = func(size int) map[string]string {
+		return onePage("a " + strings.Repeat("<b>", size/6) + strings.Repeat("<!--", size/8) + ">")
+	}
 	out["runs of backticks"] = func(size int) map[string]string {
 		var b strings.Builder
 		for i := 1; b.Len() < size; i++ {

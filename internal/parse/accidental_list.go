@@ -1,7 +1,6 @@
 package parse
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -42,18 +41,26 @@ func (d *Document) interrupts(n ast.Node) (AccidentalList, bool) {
 		Before: source.Span{Start: last.Start, End: prose.Start + len(text)},
 	}
 	if endsInsideMarkup(text) {
-		rest := d.File.Text[at:]
-		if blank := blankLine.FindStringIndex(rest); blank != nil {
-			rest = rest[:blank[0]]
-		}
-		return a, !endsInsideMarkup(text + rest)
+		const longestItem = 1000 // bytes; without a limit, a text without blank lines takes quadratic time
+		rest := d.File.Slice(source.Span{Start: at, End: at + longestItem})
+		return a, !endsInsideMarkup(text + beforeBlankLine(rest))
 	}
 	const enoughWords = 4 // shorter text is a label
 	alone := n.Parent().Kind() != ast.KindListItem && (n.Kind() == ast.KindHeading || n.ChildCount() == 1)
 	return a, alone && len(strings.Fields(text)) >= enoughWords && !endsSentence(text) && continuesSentence(d.File.Text[at:], marker)
 }
 
-var blankLine = regexp.MustCompile(`\n[ \t>]*\n`)
+// beforeBlankLine returns the lines of a text up to the first one that has at most quote markers.
+func beforeBlankLine(text string) string {
+	end := 0
+	for line := range strings.Lines(text) {
+		if unindented(line) == "\n" {
+			break
+		}
+		end += len(line)
+	}
+	return text[:end]
+}
 
 // marker returns the marker of a list's first item or of a level-1 heading, or "".
 func (d *Document) marker(n ast.Node) string {

@@ -33,8 +33,8 @@ var linkify = extension.NewLinkifyParser(
 	extension.WithLinkifyAllowedProtocols([]string{"http", "Http", "HTTP"}),
 	extension.WithLinkifyURLRegexp(regexp.MustCompile(`^(?i:https?)://`+hostAndPath)),
 	extension.WithLinkifyWWWRegexp(regexp.MustCompile(`^www\.`+hostAndPath)),
-	// The last part has only letters, so that react@18.2.0 stays text.
-	extension.WithLinkifyEmailRegexp(regexp.MustCompile(`^[\w.+-]+@(?:[\w-]+\.)+[A-Za-z]{2,}\b`)),
+	// The last part has only letters, so that react@18.2.0 stays text. The limit keeps a long line from being read at each "www.".
+	extension.WithLinkifyEmailRegexp(regexp.MustCompile(`^[\w.+-]{1,64}@(?:[\w-]+\.)+[A-Za-z]{2,}\b`)),
 )
 
 // bareLinks calls goldmark's Linkify parser at "://", "www.", and "@". On its own, that parser runs at every space,

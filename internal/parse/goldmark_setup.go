@@ -49,6 +49,8 @@ func newMarkdown(links bareLinks) parser.Parser {
 		switch trigger := string(inline.Trigger()); trigger {
 		case "*_":
 			inlines[i].Value = boundedMarks{inline}
+		case "`":
+			inlines[i].Value = boundedCode{inline}
 		case "<":
 			inlines[i].Value = boundedTags{inline}
 		case "![]":
@@ -129,6 +131,9 @@ type gfmStrikethrough struct{ parser.InlineParser }
 
 // Parse implements [parser.InlineParser].
 func (s gfmStrikethrough) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
+	if block.PrecendingCharacter() == '~' {
+		return nil // goldmark would read the rest of a long run at each tilde
+	}
 	n := s.InlineParser.Parse(parent, block, pc)
 	if tildes, ok := n.(*parser.Delimiter); ok {
 		tildes.Processor = equalRuns{tildes.Processor}

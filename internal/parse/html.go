@@ -192,9 +192,7 @@ func (c *collector) tag(n ast.Node, tokens *html.Tokenizer, kind html.TokenType,
 	name, more := tokens.TagName()
 	closing := kind == html.EndTagToken
 	t := &RawHTML{Span: span, Tag: string(name), Closing: closing}
-	line := c.doc.File.Slice(c.doc.File.LineSpan(c.doc.File.Line(span.Start)))
-	alone := strings.TrimSpace(line) == c.doc.File.Slice(span)
-	component := kind == html.SelfClosingTagToken || (alone && startsComponent([]byte(strings.TrimSpace(line)))) // of a site generator, such as <Tabs>
+	component := kind == html.SelfClosingTagToken || (c.fillsLine(span) && startsComponent(c.src[span.Start:span.End])) // of a site generator, such as <Tabs>
 	if t.Tag == "br" {
 		t.Closing = false // browsers treat </br> as <br>
 	}
@@ -234,6 +232,13 @@ func (c *collector) tag(n ast.Node, tokens *html.Tokenizer, kind html.TokenType,
 	c.doc.RawHTML = append(c.doc.RawHTML, t)
 	c.tagsIn[n.Parent()] = append(c.tagsIn[n.Parent()], t)
 	return t
+}
+
+// fillsLine reports whether a span has only spaces around it on its line. It reads no more than these spaces.
+func (c *collector) fillsLine(span source.Span) bool {
+	text, line := c.doc.File.Text, c.doc.File.LineSpan(c.doc.File.Line(span.Start))
+	return span.End <= line.End &&
+		strings.TrimRight(text[line.Start:span.Start], " \t") == "" && strings.TrimLeft(text[span.End:line.End], " \t") == ""
 }
 
 // tagPolicy returns how a tag is rendered, assuming that it is closed.

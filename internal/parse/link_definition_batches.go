@@ -49,7 +49,7 @@ func (b batchedDefinitions) Transform(node *ast.Paragraph, reader text.Reader, p
 		blank = false
 		lines.SetSliced(n, lines.Len())
 	}
-	if !definitionsWithinBudget(lines, src, pc) {
+	if lines.Len() > 0 && startsLabel(lines.At(0), src) && !budgetOf(pc).spendOnLongLinks(lines.Len(), lines.At(0).Start) {
 		return
 	}
 	node.SetBlankPreviousLines(blank)
@@ -69,20 +69,4 @@ func plainDefinition(segment text.Segment, src []byte) bool {
 
 func startsLabel(line text.Segment, src []byte) bool {
 	return bytes.HasPrefix(bytes.TrimSpace(line.Value(src)), []byte("["))
-}
-
-// definitionsWithinBudget reports whether the budget allows reading a paragraph's definitions at
-// once.
-func definitionsWithinBudget(lines *text.Segments, src []byte, pc parser.Context) bool {
-	if lines.Len() == 0 || !startsLabel(lines.At(0), src) {
-		return true
-	}
-	definitions := 0
-	for i := range lines.Len() {
-		line := lines.At(i)
-		if bytes.Contains(line.Value(src), []byte("]:")) {
-			definitions++
-		}
-	}
-	return budgetOf(pc).spend(definitions*lines.Len()/linesPerStep, lines.At(0).Start, "this paragraph has too many link definitions")
 }

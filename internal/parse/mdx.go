@@ -30,8 +30,6 @@ var mdx = sync.OnceValue(func() parser.Parser {
 var (
 	kindMDXBlock  = ast.NewNodeKind("MDXBlock")
 	kindMDXInline = ast.NewNodeKind("MDXInline")
-	// mdxScannedKey counts the bytes that were searched for the end of JavaScript.
-	mdxScannedKey = parser.NewContextKey()
 )
 
 // An mdxBlock is skipped JavaScript, or a container for indented Markdown.
@@ -195,12 +193,10 @@ func lengthThrough(src []byte, closer string, pc parser.Context) int {
 // scanJavaScript returns the offset of the first terminator outside of brackets, strings, and
 // comments, or else the length of src. It returns 0 if a bracket stays open.
 func scanJavaScript(src []byte, terminator string, pc parser.Context) int {
-	const maxScanned = 4 * MaxFileSize // per document, because unclosed tags take quadratic time
-	scanned := pc.ComputeIfAbsent(mdxScannedKey, func() any { return new(int) }).(*int)
-	depth := 0
+	budget, depth := budgetOf(pc), 0
 	for i := 0; i < len(src); {
 		switch c := src[i]; {
-		case *scanned > maxScanned:
+		case budget.javaScript < 0:
 			return 0
 		case depth == 0 && bytes.HasPrefix(src[i:], []byte(terminator)):
 			return i
@@ -213,7 +209,7 @@ func scanJavaScript(src []byte, terminator string, pc parser.Context) int {
 		if isApostrophe := src[i] == '\'' && i > 0 && util.IsAlphaNumeric(src[i-1]); !isApostrophe {
 			length = tokenLength(src[i:])
 		}
-		i, *scanned = i+length, *scanned+length
+		i, budget.javaScript = i+length, budget.javaScript-length
 	}
 	if depth != 0 {
 		return 0

@@ -99,7 +99,7 @@ func parseTree(name string, src []byte, body int) (ast.Node, *parseBudget) {
 	reader := text.NewReader(src)
 	reader.Advance(body)
 	pc := parser.NewContext()
-	spent := &parseBudget{left: baseBudget + budgetPerByte*len(src), spent: -1}
+	spent := newBudget(len(src))
 	pc.Set(budgetKey, spent)
 	return parserFor(name, util.BytesToReadOnlyString(src)).Parse(reader, parser.WithContext(pc)), spent
 }

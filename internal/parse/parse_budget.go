@@ -31,6 +31,8 @@ const (
 	containerLineCost = 128
 	// urlByteCost is the cost of each byte of a link's target after the first freeURLBytes.
 	urlByteCost, freeURLBytes = 16, 256
+	// searchedLineCost is the cost of a line in a search for a closing marker. goldmark makes a node for each.
+	searchedLineCost = 32
 	// linesPerStep is how many lines of a paragraph goldmark passes over in a step.
 	linesPerStep = 4
 )
@@ -45,6 +47,14 @@ type parseBudget struct {
 	brackets  int    // open square brackets of this block
 	marks     int    // emphasis marks of this block that goldmark still looks at
 	openers   []*parser.Delimiter
+	paidBlock ast.Node // the last block that was charged by spendOnLongLinks
+	// javaScript is how many more bytes may be searched for the end of JavaScript in MDX. After that, tags are read as HTML.
+	javaScript int
+}
+
+func newBudget(size int) *parseBudget {
+	const javaScriptPasses = 16
+	return &parseBudget{left: baseBudget + budgetPerByte*size, spent: -1, javaScript: min(javaScriptPasses*size, 4*MaxFileSize)}
 }
 
 var budgetKey = parser.NewContextKey()
@@ -139,11 +149,36 @@ func (e *parseBudget) cost(d *parser.Delimiter) int {
 	return 1
 }
 
+// boundedCode charges for backticks without a partner. goldmark reads the rest of the paragraph for each.
+type boundedCode struct{ parser.InlineParser }
+
+// Parse implements [parser.InlineParser].
+func (b boundedCode) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
+	e := budgetOf(pc)
+	if e.spent >= 0 {
+		return nil
+	}
+	line, segment := block.Position()
+	n := b.InlineParser.Parse(parent, block, pc)
+	if n.Kind() != ast.KindCodeSpan {
+		e.spend(searchCost(parent, line, segment), segment.Start, "this paragraph has too many unmatched backticks")
+	}
+	return n
+}
+
+// searchCost returns the steps for reading a block from a position of its reader to its end.
+func searchCost(block ast.Node, line int, from text.Segment) int {
+	return linesSpan(block).End - from.Start + searchedLineCost*(linesOf(block)-line)
+}
+
 // boundedTags counts the tags in text.
 type boundedTags struct{ parser.InlineParser }
 
 // Parse implements [parser.InlineParser].
 func (b boundedTags) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
+	if budgetOf(pc).spent >= 0 {
+		return nil
+	}
 	n := b.InlineParser.Parse(parent, block, pc)
 	if tag, ok := n.(*ast.RawHTML); ok && !budgetOf(pc).spend(tagCost, tag.Segments.At(0).Start, "the document has too many HTML tags") {
 		return nil
@@ -231,6 +266,10 @@ type boundedLinks struct {
 func (b boundedLinks) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
 	line, segment := block.PeekLine()
 	e := budgetOf(pc)
+	if line[0] == ']' && e.paidBlock != parent {
+		e.paidBlock = parent
+		e.spendOnLongLinks(linesOf(parent), segment.Start)
+	}
 	if e.spent >= 0 {
 		return nil
 	}
@@ -251,6 +290,12 @@ func (b boundedLinks) Parse(parent ast.Node, block text.Reader, pc parser.Contex
 	}
 	e.spend(urlByteCost*max(0, targetLength(n)-freeURLBytes), segment.Start, "the document uses very long link definitions too often")
 	return n
+}
+
+// spendOnLongLinks charges for a paragraph whose lines may all belong to labels or titles. goldmark scans the
+// paragraph for each such line, and can't be stopped in between.
+func (e *parseBudget) spendOnLongLinks(lines, at int) bool {
+	return e.spend(lines*lines/linesPerStep, at, "this paragraph with links has too many lines")
 }
 
 // CloseBlock implements [parser.CloseBlocker].

@@ -51,6 +51,10 @@ func TestTooCostly(t *testing.T) {
 		"brackets in many paragraphs": {strings.Repeat("[0, 1)\n\n", 5000), ""},
 		"brackets in a code block":    {"```\n" + strings.Repeat("[", 5000) + "\n```", ""},
 		"a loose list":                {strings.Repeat("- a\n\n  - b\n\n    - c\n\n", 5000), ""},
+		"backticks":                   {strings.Repeat("\\```\n", 5000), "backticks"},
+		"stray backticks":             {strings.Repeat("Press the ` key.\n\n", 5000), ""},
+		"a label over lines":          {"[" + strings.Repeat("a\n", 20_000) + "]", "too many lines"},
+		"a title over lines":          {"See [a](b \"" + strings.Repeat("a\n", 20_000) + "\")", "too many lines"},
 		"escaped bars":                {"| A |\n|--|\n" + strings.Repeat("| `a\\|` |\n", 10_000), "escaped pipes"},
 
 		"tags":             {strings.Repeat("<b>", 2000), "tags"},
