@@ -1,7 +1,6 @@
 package corpus
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -96,6 +95,9 @@ func wordsAfter(m *parse.Mention, end int) *CitedTitle {
 // maxTitleLength limits the length of a title, in bytes.
 const maxTitleLength = 300
 
+// maxTitleMentions limits the ids in a title, such as "P99" or "UTF-8". Each may start a title of its own.
+const maxTitleMentions = 3
+
 // titleBetween returns the title from start up to a remark or the next citation. It may contain
 // commas.
 func titleBetween(m *parse.Mention, start, end int) *CitedTitle {
@@ -108,14 +110,18 @@ func titleBetween(m *parse.Mention, start, end int) *CitedTitle {
 	}
 	mentions := m.Block.Mentions
 	i, _ := slices.BinarySearchFunc(mentions, start, func(other *parse.Mention, at int) int { return other.Start - at })
-	for ; i < len(mentions) && mentions[i].Start <= start+len(text); i++ {
+	for first := i; i < len(mentions) && mentions[i].Start <= start+len(text); i++ {
 		if next := mentions[i]; next.Start == start && next.Kind == m.Kind {
 			return nil // a list without commas, as in "C1<br>C2"
 		}
 		// Include the preceding space, to match "P3 and P4".
 		before := m.Block.Prose.Text[start-1 : mentions[i].Start]
-		if joint := listJoint.FindStringIndex(before); joint != nil {
-			text = text[:max(0, joint[0]-1)]
+		if title, found := cutListJoint(before); found {
+			text = text[:min(len(text), max(0, len(title)-1))]
+			break
+		}
+		if i-first == maxTitleMentions {
+			text = text[:mentions[i].Start-start]
 			break
 		}
 	}
@@ -125,8 +131,24 @@ func titleBetween(m *parse.Mention, start, end int) *CitedTitle {
 	return newCitedTitle(m, start, text, 0)
 }
 
-// listJoint matches the separator before the next citation in a list, with an optional domain.
-var listJoint = regexp.MustCompile(`(, | and | or | to | with | plus | & | \+ | ?/ ?)([A-Za-z0-9'’-]+ )?$`)
+// listJoints separate the citations of a list. A joint comes before those that it ends with.
+var listJoints = []string{", ", " and ", " or ", " to ", " with ", " plus ", " & ", " + ", " / ", " /", "/ ", "/"}
+
+// cutListJoint removes the joint at the end of a text. The name of a domain may follow the joint.
+func cutListJoint(text string) (before string, found bool) {
+	withoutDomain := text
+	if words, spaced := strings.CutSuffix(text, " "); spaced {
+		withoutDomain = strings.TrimRightFunc(words, func(r rune) bool { return isNameRune(r) || r == '\'' || r == '’' })
+	}
+	for _, candidate := range []string{withoutDomain, text} {
+		for _, joint := range listJoints {
+			if before, found := strings.CutSuffix(candidate, joint); found {
+				return before, true
+			}
+		}
+	}
+	return text, false
+}
 
 // IsTitle reports whether the text matches a single-spaced title, even one that contains a dash. A comma and a
 // lowercase remark may follow.
