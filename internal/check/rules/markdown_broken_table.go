@@ -237,15 +237,13 @@ func (r *tableReader) wrongDelimiter(lines []source.Span, columns int) *diag.Dia
 
 // resizedDelimiter returns a delimiter row with another number of cells. It keeps the alignment of the first ones.
 func resizedDelimiter(row string, cells int) string {
-	text, old := "|", parse.SplitRow(row)
-	for i := range cells {
-		if i < len(old) && strings.Contains(row[old[i].Start:old[i].End], ":") {
-			text += strings.TrimSpace(row[old[i].Start:old[i].End]) + "|"
-		} else {
-			text += "---|"
+	resized := slices.Repeat([]string{"---"}, cells)
+	for i, span := range parse.SplitRow(row) {
+		if cell := strings.TrimSpace(row[span.Start:span.End]); i < cells && strings.Contains(cell, ":") {
+			resized[i] = cell
 		}
 	}
-	return text
+	return "|" + strings.Join(resized, "|") + "|"
 }
 
 // noDelimiter finds two rows of the same width without a table.
