@@ -26,7 +26,7 @@ var (
 func isPlaceholder(text string) bool {
 	const readLength = 48 // in bytes; the start of a longer text decides
 	words := strings.TrimFunc(folded(text[:min(len(text), readLength)]), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	isShort := len(words) <= len("fill this in later")
+	isShort := len(words) <= len("fill this in later") // the longest match of placeholderText
 	return text != "" && ((isShort && placeholderText.MatchString(words)) || placeholderStart.MatchString(words))
 }
 
