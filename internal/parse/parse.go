@@ -259,7 +259,8 @@ func (c *collector) heading(n *ast.Heading, ctx context) {
 	c.doc.Sections = append(c.doc.Sections, s)
 	span := linesSpan(n)
 	if n.Lines().Len() == 0 {
-		span = source.Span{Start: max(n.Pos(), 0), End: max(n.Pos(), 0)}
+		at := min(max(n.Pos(), 0), len(c.src)) // goldmark counts a tab in a list item as several bytes
+		span = source.Span{Start: at, End: at}
 	}
 	s.Block = c.newBlock(HeadingBlock, n, span, ctx)
 	s.Span = span
