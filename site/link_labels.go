@@ -48,7 +48,7 @@ func (s *builder) label(ref *corpus.Reference, link source.Span) string {
 	if m.Pattern != nil { // "Concurrency Pattern 5", not "Concurrency Patterns Pattern 5"
 		name = strings.TrimSuffix(name, " Patterns")
 	}
-	if m.Fragment != "" || repeatsName(m, name) || (ref.Target != nil && inRow(m, name, ref.Target.Outline().Title)) {
+	if m.Fragment() != "" || repeatsName(m, name) || (ref.Target != nil && inRow(m, name, ref.Target.Outline().Title)) {
 		return ""
 	}
 	return name

@@ -185,8 +185,8 @@ func hasTitle(ref *corpus.Reference, title string) bool {
 	text := ref.From.File.From(ref.Span.End)
 	if m := ref.Mention; m != nil {
 		text = m.Block.Prose.Text[m.End:]
-		if m.Title != "" {
-			text = m.Title
+		if m.Title() != "" {
+			text = m.Title()
 		}
 	}
 	text = text[:min(len(text), len(title)+maxPunctuation)]

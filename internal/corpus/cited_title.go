@@ -96,10 +96,10 @@ func endsTitle(rest string) bool {
 // spanTitle returns the title in a code span such as `C5 Reversibility`, or nil.
 func spanTitle(m *parse.Mention) *CitedTitle {
 	if m.Kind == parse.PathMention {
-		if m.Title == "" {
-			return nil
+		if title := m.Title(); title != "" {
+			return newCitedTitle(m, m.End-len(title), title, 0)
 		}
-		return newCitedTitle(m, m.End-len(m.Title), m.Title, 0)
+		return nil
 	}
 	in, ok := m.Block.Prose.InCode(m.Start)
 	if !ok || !m.InCode {

@@ -233,8 +233,9 @@ func (r *resolver) isPhase(m *parse.Mention, s *scope) bool {
 		return true
 	}
 	if m.Phase == parse.BeforeID {
-		kind, registered := r.c.prefixes[m.NextID]
-		if kind == Requirements || (!registered && requirementPrefixes[m.NextID]) {
+		prefix := r.d.Mentions[m.Index+1].Prefix
+		kind, registered := r.c.prefixes[prefix]
+		if kind == Requirements || (!registered && requirementPrefixes[prefix]) {
 			return true
 		}
 	}

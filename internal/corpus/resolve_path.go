@@ -23,7 +23,7 @@ func (r *resolver) path(m *parse.Mention) *Reference {
 	if !certain && !r.c.folders[root] {
 		return r.shortCodePath(m)
 	}
-	ref := &Reference{Kind: ToDocument, Anchor: m.Fragment}
+	ref := &Reference{Kind: ToDocument, Anchor: m.Fragment()}
 	r.lookUp(ref, m.Path)
 	if (!certain && ref.Status != Resolved) || (ref.Problem == NoTarget && r.otherFolder(m)) {
 		return nil
@@ -197,8 +197,8 @@ func (r *resolver) qualify(ref *Reference, m *parse.Mention) {
 			}
 		}
 		ref.Status, ref.Problem = Dangling, NoAnchor
-	case m.Fragment != "":
-		r.fragment(ref, m.Fragment)
+	case m.Fragment() != "":
+		r.fragment(ref, m.Fragment())
 	}
 }
 
@@ -287,7 +287,7 @@ func (r *resolver) isCrossLink(m *parse.Mention) bool {
 
 // barePattern resolves "concurrency Pattern 5".
 func (r *resolver) barePattern(m *parse.Mention) *Reference {
-	dir := r.c.folder(m.Domain)
+	dir := r.c.folder(m.Domain())
 	if dir == "" {
 		return nil
 	}
@@ -295,7 +295,7 @@ func (r *resolver) barePattern(m *parse.Mention) *Reference {
 	if r.c.Manifest.Plans(ref.Path) {
 		ref.Status = Planned
 	}
-	if domain := r.domainNamed(m.Domain); domain != nil && r.pattern(ref, domain.Documents, m.Number) {
+	if domain := r.domainNamed(m.Domain()); domain != nil && r.pattern(ref, domain.Documents, m.Number) {
 		ref.Status, ref.Domain = Resolved, domain
 	}
 	return ref

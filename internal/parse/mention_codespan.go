@@ -21,7 +21,7 @@ func (s *scanner) codeSpan(in Range) {
 	end := start + len(trimmed)
 	if path, ok := codePath(trimmed); ok {
 		m := &Mention{Kind: PathMention, Start: start, End: end, InCode: true}
-		s.pathParts(m, path, trimmed)
+		m.setPath(path)
 		s.qualifiers(m, in.End)
 		s.add(m)
 		return
@@ -117,15 +117,15 @@ func decoratedPath(content string) string {
 	return ""
 }
 
-func (s *scanner) pathParts(m *Mention, path, content string) {
-	m.Path, m.Fragment, _ = strings.Cut(path, "#")
+// setPath reads a path that may end in a principle or a fragment.
+func (m *Mention) setPath(path string) {
+	m.Path, _, _ = strings.Cut(path, "#")
 	if i := strings.LastIndexByte(m.Path, '/'); i >= 0 {
 		last := m.Path[i+1:]
 		if len(last) > 1 && last[0] == 'P' {
 			if end, n := digits(last, 1, len(last)); end == len(last) {
 				m.Principle = n
 				m.Path = m.Path[:i]
-				m.Title = strings.TrimSpace(strings.TrimPrefix(content, path))
 			}
 		}
 	}

@@ -15,16 +15,16 @@ var phaseVerbs = []string{
 var phaseNouns = []string{"authorship", "authoring", "phase", "milestone", "release", "delivery", "work", "edit", "commit"}
 
 // phase uses the surrounding words to decide whether a P-number is a roadmap phase.
-func (s *scanner) phase(i int, m *Mention) (PhaseCue, string) {
+func (s *scanner) phase(i int, m *Mention) PhaseCue {
 	before, after := s.text[:m.Start], s.text[m.End:]
 	if s.block.Table != nil {
 		switch s.block.Table.Name(s.block.Column) {
 		case "since", "phase":
-			return CertainPhase, ""
+			return CertainPhase
 		}
 	}
 	if rest, ok := strings.CutPrefix(after, " of the v"); ok && rest != "" && isDigit(rest[0]) {
-		return CertainPhase, ""
+		return CertainPhase
 	}
 	words := lastWords(before)
 	last, second := words[0], words[1]
@@ -35,16 +35,16 @@ func (s *scanner) phase(i int, m *Mention) (PhaseCue, string) {
 		strings.EqualFold(last, "this") && slices.Contains(phaseNouns, leadingWord(strings.TrimPrefix(after, " "))),
 		strings.EqualFold(last, "phase"),
 		m.Previous != nil && m.Previous.Phase == CertainPhase: // "authored in P1 and P2"
-		return CertainPhase, ""
+		return CertainPhase
 	}
 	rest := strings.TrimPrefix(strings.TrimPrefix(after, " "), "(")
 	if len(rest) < len(after) && i+1 < len(s.found) {
 		next := s.found[i+1]
 		if next.Kind == IDMention && next.Start == len(s.text)-len(rest) {
-			return BeforeID, next.Prefix
+			return BeforeID
 		}
 	}
-	return NoPhase, ""
+	return NoPhase
 }
 
 // lastWords returns the last two words in reverse order. Each must be followed by a space.

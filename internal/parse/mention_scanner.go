@@ -271,7 +271,7 @@ func (s *scanner) barePattern(limit int) bool {
 	if start > 0 && s.text[start-1] == '/' {
 		return false // the end of a path, which the pattern qualifies
 	}
-	m := &Mention{Kind: BarePattern, Start: start, End: q.number, Number: q.Number, Domain: word, Pattern: q}
+	m := &Mention{Kind: BarePattern, Start: start, End: q.number, Number: q.Number, Pattern: q}
 	s.finishQualifier(q, s.at)
 	s.add(m)
 	s.at = m.End
@@ -356,7 +356,7 @@ func isLowerAlnum(c byte) bool { return (c >= 'a' && c <= 'z') || isDigit(c) }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
-// link joins mentions into lists, finds their domains, and distinguishes phases from principles.
+// link joins mentions into lists, and distinguishes phases from principles.
 func (s *scanner) link() {
 	var last *Mention
 	for i, m := range s.found {
@@ -376,14 +376,8 @@ func (s *scanner) link() {
 			}
 		}
 		last = m
-		if m.Kind == CoreMention {
-			continue
-		}
-		if m.Previous == nil {
-			m.Domain = previousWord(s.text[:m.Start])
-		}
-		if m.Phase == NoPhase && m.Prefix == "" {
-			m.Phase, m.NextID = s.phase(i, m)
+		if m.Kind == PrincipleMention && m.Phase == NoPhase && m.Prefix == "" {
+			m.Phase = s.phase(i, m)
 		}
 	}
 }

@@ -39,7 +39,7 @@ const (
 	NoPhase PhaseCue = iota
 	// CertainPhase means that the surrounding words identify a phase.
 	CertainPhase
-	// BeforeID means that an id follows. If that id is a requirement, the number is a phase.
+	// BeforeID means that the next mention is an id and follows directly. If that id is a requirement, the number is a phase.
 	BeforeID
 )
 
@@ -57,18 +57,13 @@ type Mention struct {
 	Number, RangeEnd int
 	// Prefix is the prefix of an id.
 	Prefix string
-	// Path excludes the principle and the fragment. Fragment is the text after "#".
-	Path, Fragment string
-	// Principle and Title are set for a path such as `domains/a/P9 Title`.
+	// Path excludes the principle and the fragment.
+	Path string
+	// Principle is set for a path such as `domains/a/P9 Title`.
 	Principle int
-	Title     string
 	// Pattern and Section are the qualifiers after a path, or nil.
 	Pattern *Qualifier
 	Section *Qualifier
-	// NextID is the prefix of the following id if Phase is BeforeID.
-	NextID string
-	// Domain is the word before, which may name a domain ("messaging P3").
-	Domain string
 	// Previous is the mention before this one in a list ("P3, P4",
 	// "P5/P10"), and Slash says that a slash joins the two.
 	Previous *Mention
@@ -87,6 +82,37 @@ type Mention struct {
 	// Phase says whether a principle mention is a phase.
 	Phase PhaseCue
 	Kind  MentionKind
+}
+
+// Fragment returns the text after "#" in a path, or "".
+func (m *Mention) Fragment() string {
+	if m.Kind != PathMention {
+		return ""
+	}
+	path, _, _ := strings.Cut(m.Text, " ")
+	_, fragment, _ := strings.Cut(path, "#")
+	return fragment
+}
+
+// Title returns the title in a path such as `domains/a/P9 Title`, or "".
+func (m *Mention) Title() string {
+	if m.Principle == 0 {
+		return ""
+	}
+	_, title, _ := strings.Cut(m.Text, " ")
+	return strings.TrimSpace(title)
+}
+
+// Domain returns the word that may name a domain in "messaging P3" or "messaging Pattern 5", in lowercase, or "".
+func (m *Mention) Domain() string {
+	switch {
+	case m.Kind == BarePattern:
+		word, _, _ := strings.Cut(m.Text, " ")
+		return strings.ToLower(word)
+	case m.Kind == PrincipleMention && m.Previous == nil:
+		return previousWord(m.Before())
+	}
+	return ""
 }
 
 // MaxRange limits the number of ids in one range. A larger range is a typo.

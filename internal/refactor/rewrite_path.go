@@ -112,8 +112,8 @@ func relativePath(folder, target string) string {
 func destinationSpans(ref *corpus.Reference) (pathSpan, fragment source.Span) {
 	if m := ref.Mention; m != nil {
 		pathSpan = m.Block.Prose.Span(m.Start, m.Start+len(m.Path))
-		if at := m.Start + strings.Index(m.Text, "#") + 1; m.Fragment != "" {
-			fragment = m.Block.Prose.Span(at, at+len(m.Fragment))
+		if at := m.Start + strings.Index(m.Text, "#") + 1; m.Fragment() != "" {
+			fragment = m.Block.Prose.Span(at, at+len(m.Fragment()))
 		}
 		return pathSpan, fragment
 	}

@@ -96,8 +96,8 @@ func (p *Plan) rewriteMention(ref *corpus.Reference) {
 	case ref.Principle != nil:
 		p.rewriteCitation(ref)
 	case m.Kind == parse.BarePattern && ref.Domain != nil && p.newDomainName(ref.Domain) != ref.Domain.Short:
-		if at := strings.LastIndex(m.Block.Prose.Text[:m.End], m.Domain); at >= 0 {
-			p.replace(file, m.Block.Prose.Span(at, at+len(m.Domain)), p.newDomainName(ref.Domain))
+		if at := strings.LastIndex(m.Block.Prose.Text[:m.End], m.Domain()); at >= 0 {
+			p.replace(file, m.Block.Prose.Span(at, at+len(m.Domain())), p.newDomainName(ref.Domain))
 		}
 	case qualifier != nil && qualifier.Title != "":
 		if h := headingAt(ref.Target, ref.Anchor); p.headings[h] != "" && strings.EqualFold(qualifier.Title, withoutNumber(h.Title)) {
@@ -125,7 +125,7 @@ func titleSpan(ref *corpus.Reference, def *parse.Definition) source.Span {
 	m, claim := ref.Mention, ref.CitedTitle()
 	_, inLink := m.Block.Prose.InLink(m.Start)
 	switch {
-	case m.Title != "" && !corpus.NearTitle(m.Title, def.Title), claim != nil && claim.Of != def.Number:
+	case m.Title() != "" && !corpus.NearTitle(m.Title(), def.Title), claim != nil && claim.Of != def.Number:
 		return source.Span{}
 	case claim != nil && (inLink || m.InCode): // here, "P7. Title" isn't two sentences
 		return claim.Span
@@ -139,7 +139,7 @@ func titleEdits(ref *corpus.Reference, span source.Span, title string) []diag.Ed
 	}
 	m := ref.Mention
 	inTitle := m.End + len(" (")
-	if m.Title != "" {
+	if m.Title() != "" {
 		inTitle = m.Start
 	}
 	return []diag.Edit{replaceWords(ref.From.File, span, escapeAt(m.Block, inTitle, title))}

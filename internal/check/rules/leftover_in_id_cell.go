@@ -142,8 +142,8 @@ var (
 func blankCitation(text []byte, m *parse.Mention, ref *corpus.Reference) {
 	start, after := m.Start, m.After()
 	foreign := ref != nil && (ref.Domain == nil || ref.Domain != ref.From.Domain)
-	ownName := ref != nil && ref.Domain != nil && strings.EqualFold(m.Domain, ref.Domain.Short)
-	if m.Domain != "" && (foreign || ownName || m.Kind == parse.BarePattern) {
+	ownName := ref != nil && ref.Domain != nil && strings.EqualFold(m.Domain(), ref.Domain.Short)
+	if (foreign || ownName || m.Kind == parse.BarePattern) && m.Domain() != "" {
 		start = strings.LastIndexByte(strings.TrimRight(m.Before(), " "), ' ') + 1
 	}
 	title := ""

@@ -261,7 +261,7 @@ func pathSpan(ref *corpus.Reference) source.Span {
 func fragmentSpan(ref *corpus.Reference) source.Span {
 	if m := ref.Mention; m != nil {
 		start := m.Start + len(m.Path) + 1
-		return m.Block.Prose.Span(start, start+len(m.Fragment))
+		return m.Block.Prose.Span(start, start+len(m.Fragment()))
 	}
 	at := hashAt(ref)
 	if at == ref.Link.Span.End {

@@ -84,7 +84,7 @@ func (b *definitionSet) duplicateNumber(c *corpus.Corpus, def, first *parse.Defi
 
 func statesTitle(ref *corpus.Reference, def *parse.Definition) bool {
 	after := ref.Mention.After()
-	after = cmp.Or(ref.Mention.Title, strings.TrimLeft(after, " (.:—–"))
+	after = cmp.Or(ref.Mention.Title(), strings.TrimLeft(after, " (.:—–"))
 	return len(after) >= len(def.Title) && strings.EqualFold(after[:len(def.Title)], def.Title)
 }
 

@@ -58,7 +58,7 @@ func (c *tableCell) explain(found *diag.Diagnostic) {
 		c.explainPrinciple(found)
 	case corpus.QualifiedPrinciples:
 		for _, m := range c.Mentions {
-			if d := c.checks.corpus.DomainByName(m.Domain); d != nil {
+			if d := c.checks.corpus.DomainByName(m.Domain()); d != nil {
 				found.Related = append(found.Related, relatedTitle(d.First, "the domain "+d.Name))
 			}
 		}
