@@ -334,8 +334,8 @@ func documentModel(c *corpus.Corpus, d *corpus.Document) DocumentModel {
 			Line: line(r.Span), Document: r.Document.Text, Principles: names(r.Principles), Reason: r.Reason,
 		})
 	}
-	if len(d.Coverage) > 0 {
-		out.CoverageClaim = coverageModel(d, d.Coverage[0])
+	if claims := d.CoverageClaims(); len(claims) > 0 {
+		out.CoverageClaim = coverageModel(d, claims[0])
 	}
 	return out
 }

@@ -12,17 +12,23 @@ var numberWords = map[string]int{
 	"one": 1, "two": 2, "three": 3, "four": 4, "five": 5, "six": 6, "seven": 7, "eight": 8, "nine": 9, "ten": 10,
 }
 
-// coverageClaims finds claims such as "touching 7 of 8 core principles (C1, C2, …)".
-func (d *Document) coverageClaims(b *Block) {
-	if !strings.Contains(b.Prose.Text, "principles") { // faster than a search that starts with a space
-		return
+// CoverageClaims returns the claims such as "touching 7 of 8 core principles (C1, C2, …)" outside generated blocks.
+func (d *Document) CoverageClaims() (claims []*CoverageClaim) {
+	for _, b := range d.Blocks {
+		if !b.Generated {
+			claims = append(claims, b.coverageClaims()...)
+		}
 	}
+	return claims
+}
+
+func (b *Block) coverageClaims() (claims []*CoverageClaim) {
 	const phrase = " core principles"
 	text := b.Prose.Text
 	for at := 0; ; {
 		i := strings.Index(text[at:], phrase)
 		if i < 0 {
-			return
+			return claims
 		}
 		i += at
 		at = i + len(phrase)
@@ -51,7 +57,7 @@ func (d *Document) coverageClaims(b *Block) {
 			continue
 		}
 		claim.Span = b.Prose.Span(countStart, end)
-		d.Coverage = append(d.Coverage, claim)
+		claims = append(claims, claim)
 	}
 }
 

@@ -25,7 +25,7 @@ func TestCoverageClaims(t *testing.T) {
 	} {
 		d := Bytes("a.md", []byte(text))
 		var got []string
-		for _, c := range d.Coverage {
+		for _, c := range d.CoverageClaims() {
 			got = append(got, fmt.Sprintf("%d of %d|%s|%s|%s|%d", c.Count, c.Of,
 				d.File.Slice(c.CountSpan), d.File.Slice(c.OfSpan), d.File.Slice(c.ListSpan), len(c.Touched)))
 		}

@@ -53,8 +53,6 @@ type Document struct {
 	Header *Header
 	// Relations is the relationship list, in order.
 	Relations []*Relation
-	// Coverage lists the claims about how many core principles a domain touches.
-	Coverage []*CoverageClaim
 	// unspaced lists the definitions whose heading lacks a space ("###P4. Title").
 	unspaced []*Definition
 	// defining has the section of each definition, by the offset of its heading.

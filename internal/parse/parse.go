@@ -411,7 +411,6 @@ func (c *collector) finish() {
 		}
 		d.Mentions = append(d.Mentions, b.Mentions...)
 		if !b.Generated {
-			d.coverageClaims(b)
 			loose, tags := b.MalformedLinks(d.File)
 			d.SuspectLinks, d.Tags = append(d.SuspectLinks, loose...), d.Tags+tags
 		}

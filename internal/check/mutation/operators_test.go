@@ -138,7 +138,7 @@ var traceFaults = []Operator{
 	})},
 	{"trace/coverage-claim", eachDomain(func(_ *Sound, d *corpus.Domain) []Mutant {
 		var out []Mutant
-		for _, claim := range d.First.Load().Coverage {
+		for _, claim := range d.First.Load().CoverageClaims() {
 			for _, wrong := range []string{"4", "5"} {
 				out = append(out, replace(d.First, claim.CountSpan, wrong))
 			}

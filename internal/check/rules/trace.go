@@ -27,7 +27,7 @@ func traceCoverageClaim(p *check.Pass, d *corpus.Document) {
 	}
 	traced = sortedSet(traced)
 	total := len(sortedSet(xslices.Map(p.Corpus.Cores, func(core *corpus.Core) int { return core.Number })))
-	for _, claim := range d.Coverage {
+	for _, claim := range d.CoverageClaims() {
 		// An undefined core has its own finding.
 		if !aboutPrinciple(d, claim) && !undefinedCore(d, claim.Touched) {
 			p.Report(wrongCoverage(p.Corpus, d, claim, traced, total))
