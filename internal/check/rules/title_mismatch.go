@@ -35,13 +35,16 @@ func readPrincipleTitles(c *corpus.Corpus) principleTitles {
 	return out
 }
 
-// after returns the longest of the titles that follows a number, or nil.
-func (t principleTitles) after(m *parse.Mention) *corpus.CitedTitle {
-	longest := t.longest[corpus.FirstWordAfter(m)]
-	if longest == 0 {
+// after returns the longest of the titles that follows a number, or nil if it is no longer than claim, which may be nil.
+func (t principleTitles) after(m *parse.Mention, claim *corpus.CitedTitle) *corpus.CitedTitle {
+	shortest, longest := 1, t.longest[corpus.FirstWordAfter(m)]
+	if claim != nil {
+		shortest = len(claim.Text) + 1
+	}
+	if longest < shortest {
 		return nil
 	}
-	return corpus.TitleAfter(m, func(text string) bool { return len(text) <= longest && t.byTitle[text] != nil })
+	return corpus.TitleAfter(m, func(text string) bool { return shortest <= len(text) && len(text) <= longest && t.byTitle[text] != nil })
 }
 
 // A titleChecker is a definitionSet whose titles are compared with its citations.
@@ -225,8 +228,7 @@ func (b *titleChecker) titleInProse(ref *corpus.Reference, facts *titleFacts) *c
 		return nil
 	}
 	claim := ref.CitedTitle()
-	known := b.principles.after(ref.Mention)
-	if known != nil && (claim == nil || len(known.Text) > len(claim.Text)) {
+	if known := b.principles.after(ref.Mention, claim); known != nil {
 		return known
 	}
 	if claim == nil || claim.IsTitle(ref.Mention, facts.def.Title) {
