@@ -2,9 +2,11 @@ package rules
 
 import (
 	"cmp"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"atelier/internal/check"
 	"atelier/internal/config"
@@ -33,15 +35,19 @@ func accidentalList(d *corpus.Document, a parse.AccidentalList) *diag.Diagnostic
 		See(d.File, a.Before, "the sentence starts here").Suggest("escape the marker", point(a.Span.End-1), `\`)
 }
 
+// lineMaps are empty maps for markdownDuplicateText. Growing a new one for each document would double its time.
+var lineMaps = sync.Pool{New: func() any { return map[string]int{} }}
+
 // markdownDuplicateText finds lines, paragraphs, or sections that are directly followed by a copy.
 // In a domain, it also finds copies of longer text anywhere in the document.
 func markdownDuplicateText(p *check.Pass, d *corpus.Document) {
 	const aFewWords, manyWords = 8, 25 // shorter text is often repeated on purpose
 	file := d.File
-	lines := proseLines(d)
-	last := make(map[string]int, len(lines)) // the latest line with each text
-	distance, end := 0, 0                    // the previous line's distance from its copy, and the end of the last duplicate
-	for _, number := range lines {
+	last := lineMaps.Get().(map[string]int) // the latest line with each text
+	defer lineMaps.Put(last)
+	defer clear(last)
+	distance, end := 0, 0 // the previous line's distance from its copy, and the end of the last duplicate
+	for number := range proseLines(d) {
 		line := file.LineSpan(number)
 		text := file.Slice(line)
 		first, seen := last[text]
@@ -80,17 +86,20 @@ func commonText(a, b string) string {
 }
 
 // proseLines returns the numbers of all lines with text outside tables and generated blocks.
-func proseLines(d *corpus.Document) []int {
-	lines := make([]int, 0, d.File.Lines())
-	for _, b := range d.Blocks {
-		if b.Generated || b.Kind == parse.CellBlock || b.Span.Len() == 0 {
-			continue
-		}
-		for line, last := d.File.Line(b.Span.Start), d.File.Line(b.Span.End); line <= last; line++ {
-			lines = append(lines, line)
+func proseLines(d *corpus.Document) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for _, b := range d.Blocks {
+			if b.Generated || b.Kind == parse.CellBlock || b.Span.Len() == 0 {
+				continue
+			}
+			first := d.File.Line(b.Span.Start)
+			for i := range 1 + strings.Count(d.File.Slice(b.Span), "\n") {
+				if !yield(first + i) {
+					return
+				}
+			}
 		}
 	}
-	return lines
 }
 
 func markdownFenceLanguage(p *check.Pass, d *corpus.Document) {
