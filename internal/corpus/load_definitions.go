@@ -38,7 +38,8 @@ func newCorpus(t *filetree.Tree, cfg *config.Config, files []versionedFile, synt
 // readDefinitions reads everything that documents can refer to. It doesn't parse the derived
 // documents of domains, which are most of a corpus.
 func (c *Corpus) readDefinitions(ctx context.Context) error {
-	if err := c.parseWhere(ctx, func(d *Summary) bool { return c.Config.DomainOf(d.Path) != "" }); err != nil {
+	// The manifest isn't needed yet. But it is long, and would keep the other processors waiting later.
+	if err := c.parseWhere(ctx, func(d *Summary) bool { return c.Config.DomainOf(d.Path) != "" || d.Path == c.Config.Manifest }); err != nil {
 		return err
 	}
 	c.findDomains()
