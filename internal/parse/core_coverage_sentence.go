@@ -69,7 +69,7 @@ func (c *CoverageClaim) readList(b *Block, start, stop int) {
 			return
 		}
 	}
-	c.Touched = ofKind(b.within(start, stop), CoreMention)
+	c.Touched = ofKind(b.MentionsWithin(start, stop), CoreMention)
 	if len(c.Touched) > 0 {
 		c.ListSpan = b.Prose.Span(start, stop)
 	}

@@ -55,7 +55,7 @@ func (h *Header) readBlock(b *Block) {
 	for _, s := range b.Prose.Sentences() {
 		sentence := b.Prose.Text[s.Start:s.End]
 		if from := indexFold(sentence, "derives from"); from >= 0 && h.Base == nil {
-			h.Base = cmp.Or(ofKind(b.within(s.Start+from, s.End), PathMention)...)
+			h.Base = cmp.Or(ofKind(b.MentionsWithin(s.Start+from, s.End), PathMention)...)
 		}
 		if from := indexFold(sentence, "applies "); from >= 0 && !applies {
 			h.readApplies(b, s.Start+from, s.End)
@@ -72,7 +72,7 @@ func (h *Header) readBlock(b *Block) {
 func (h *Header) readApplies(b *Block, from, end int) {
 	text := b.Prose.Text
 	depth, with, at := 0, false, from
-	for _, m := range b.within(from, end) {
+	for _, m := range b.MentionsWithin(from, end) {
 		for ; at < m.Start; at++ {
 			switch text[at] {
 			case '(':
@@ -95,7 +95,7 @@ func (h *Header) readApplies(b *Block, from, end int) {
 
 func (h *Header) readCrossLinks(b *Block, from, end int) {
 	text := b.Prose.Text
-	links := ofKind(b.within(from, end), PathMention)
+	links := ofKind(b.MentionsWithin(from, end), PathMention)
 	for i, m := range links {
 		stop := end
 		if i+1 < len(links) {
@@ -128,7 +128,7 @@ func (d *Document) readRelations() {
 			end = path.End + open
 			r.Reason = strings.TrimSuffix(strings.TrimSpace(rest[open+1:]), ")")
 		}
-		r.Principles = ofKind(b.within(path.End, end), PrincipleMention)
+		r.Principles = ofKind(b.MentionsWithin(path.End, end), PrincipleMention)
 		b.Relation = true
 		d.Relations = append(d.Relations, r)
 	}

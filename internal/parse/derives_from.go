@@ -48,7 +48,7 @@ func (b *Block) ListedCores(start, end int) []*Mention {
 	gaps := [][]byte{nil}  // the text since the previous core principle, per level of parentheses
 	listed := []bool{true} // whether that core principle was an item, per level
 	first := true
-	for _, m := range ofKind(b.within(start, end), CoreMention) {
+	for _, m := range ofKind(b.MentionsWithin(start, end), CoreMention) {
 		for _, c := range []byte(b.Prose.Text[min(start, m.Start):m.Start]) {
 			switch top := len(gaps) - 1; {
 			case c == '(':
@@ -101,7 +101,7 @@ func bulletedCores(blocks []*Block) []*Mention {
 		if b.Item == nil {
 			break
 		}
-		cores = append(cores, ofKind(b.within(0, 1), CoreMention)...)
+		cores = append(cores, ofKind(b.MentionsWithin(0, 1), CoreMention)...)
 	}
 	return cores
 }

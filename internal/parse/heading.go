@@ -32,7 +32,7 @@ func readHeading(d *Document, s *Section) {
 	if i := strings.Index(text[open:], "cross-link"); i >= 0 {
 		crossLinks = open + i
 	}
-	for _, m := range s.Block.within(open, len(text)) {
+	for _, m := range s.Block.MentionsWithin(open, len(text)) {
 		if m.Phase == CertainPhase || m.Definition {
 			continue
 		}

@@ -159,8 +159,8 @@ type Qualifier struct {
 	end        int
 }
 
-// within returns the mentions of a block that start between two offsets.
-func (b *Block) within(start, end int) []*Mention {
+// MentionsWithin returns the mentions of a block that start between two offsets.
+func (b *Block) MentionsWithin(start, end int) []*Mention {
 	at := func(offset int) int {
 		return sort.Search(len(b.Mentions), func(i int) bool { return b.Mentions[i].Start >= offset })
 	}

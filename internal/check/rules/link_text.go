@@ -13,12 +13,6 @@ import (
 
 // linkTextMismatch reports links whose text is a reference to something other than their target.
 func linkTextMismatch(p *check.Pass, d *corpus.Document) {
-	shown := map[*parse.Link]*corpus.Reference{}
-	for _, ref := range d.References {
-		if link := linkShowing(ref); link != nil {
-			shown[link] = ref
-		}
-	}
 	for _, b := range slices.Concat(d.Blocks, d.HTMLBlocks) {
 		for _, in := range b.Prose.Links() {
 			link := d.LinkReference(in.Link)
@@ -26,7 +20,7 @@ func linkTextMismatch(p *check.Pass, d *corpus.Document) {
 				continue
 			}
 			text := b.Prose.Text[in.Start:in.End]
-			if opened := otherTarget(text, shown[in.Link], link); opened != "" {
+			if opened := otherTarget(text, shownBy(d, b, in), link); opened != "" {
 				p.Report(diag.At(d.File, b.Prose.Span(in.Start, in.End), text).
 					Say("this link shows %s, but opens %s", inQuotes(text), opened).Help("correct either the text or the target of the link"))
 			}
@@ -34,21 +28,19 @@ func linkTextMismatch(p *check.Pass, d *corpus.Document) {
 	}
 }
 
-// linkShowing returns the link whose whole text is a reference and its title, or nil.
-func linkShowing(ref *corpus.Reference) *parse.Link {
-	m := ref.Mention
-	if m == nil || ref.Status != corpus.Resolved || ref.Target == nil {
-		return nil
+// shownBy returns the reference that, with its title, is the whole text of a link, or nil.
+func shownBy(d *corpus.Document, b *parse.Block, link parse.Inline) *corpus.Reference {
+	text := b.Prose.Span(link.Start, link.End)
+	for _, m := range b.MentionsWithin(link.Start, link.End) {
+		ref := d.Reference(m)
+		if ref == nil || ref.Status != corpus.Resolved || ref.Target == nil || text.Start < ref.Span.Start {
+			continue
+		}
+		if text.End <= ref.Span.End || text.End <= ref.CitationSpans().Title.End+len(")") {
+			return ref
+		}
 	}
-	in, ok := m.Block.Prose.InLink(m.Start)
-	if !ok {
-		return nil
-	}
-	text := m.Block.Prose.Span(in.Start, in.End)
-	if text.Start < ref.Span.Start || (text.End > ref.Span.End && text.End > ref.CitationSpans().Title.End+len(")")) {
-		return nil
-	}
-	return in.Link
+	return nil
 }
 
 // otherTarget describes the target of a link if the link's text names something else. Otherwise,
