@@ -76,7 +76,7 @@ func (o *checkOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	setMemoryGoal(checkMemory)
-	s, err := o.load(ctx, workspace.Options{BaselineFile: o.baseline})
+	s, err := o.load(ctx, workspace.Options{BaselineFile: o.baseline, BeforeParse: preTouchHeap})
 	if err != nil {
 		return err
 	}

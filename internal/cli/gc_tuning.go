@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"os"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"sync/atomic"
+
+	"atelier/internal/base/parallel"
 )
 
 // serverCacheSize is the [workspace.Options.CacheSize] of commands that keep running.
@@ -45,4 +48,27 @@ func limitMemory(struct{}) {
 	used := int64(live[0].Value.Uint64())
 	debug.SetMemoryLimit(max(memoryGoal.Load(), used*5/4))
 	runtime.AddCleanup(new(*byte), limitMemory, struct{}{})
+}
+
+var heapTouched atomic.Bool
+
+// preTouchHeap gets the memory for checking a text from the operating system in advance, like the option
+// AlwaysPreTouch of Java. Page faults take half as long in one loop as they do in the middle of parsing.
+func preTouchHeap(textSize int64) {
+	const (
+		allocatedPerByte = 18      // a bit less than a check needs, so that no page is wasted
+		chunkSize        = 4 << 20 // bytes
+		minChunks        = 4       // fewer don't pay for the collection below
+	)
+	chunks := min(allocatedPerByte*textSize, memoryGoal.Load()/2) / chunkSize
+	if chunks < minChunks || heapTouched.Swap(true) {
+		return
+	}
+	parallel.ForEach(make([]struct{}, chunks), func(int, struct{}) {
+		chunk := make([]byte, chunkSize)
+		for i := 0; i < len(chunk); i += os.Getpagesize() {
+			chunk[i] = 1
+		}
+	})
+	runtime.GC() // frees the chunks, but the process keeps their pages
 }

@@ -22,6 +22,9 @@ const DefaultCacheSize = 110 << 20
 // A Loader loads successive states of a tree. It reads only the files that have changed, and the
 // corpora share the others. It is safe for concurrent use.
 type Loader struct {
+	// BeforeParse, if set, is called in each load with the size of all text in bytes. Set it before the first load.
+	BeforeParse func(textSize int64)
+
 	cacheSize int64
 	parsed    *lru.Cache[*sourceFile, *parse.Document]
 	parses    atomic.Int64
@@ -40,12 +43,8 @@ func NewLoader(cacheSize int64) *Loader {
 // syntaxLimit returns the memory for syntax, in bytes. Commands read all documents in turn, so a cache
 // for only some of them would hardly have a hit. If not all are likely to fit, the limit is small, and
 // only serves rules that go back and forth between the documents of a domain.
-func (l *Loader) syntaxLimit(files []versionedFile) int64 {
-	text := int64(0)
-	for _, f := range files {
-		text += int64(f.text.Size())
-	}
-	if free := l.cacheSize - text; text*parse.SyntaxPerByte <= free {
+func (l *Loader) syntaxLimit(textSize int64) int64 {
+	if free := l.cacheSize - textSize; textSize*parse.SyntaxPerByte <= free {
 		return free
 	}
 	return l.cacheSize / 12
@@ -75,7 +74,14 @@ func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Cor
 	if err != nil {
 		return nil, err
 	}
-	limit := l.syntaxLimit(files)
+	textSize := int64(0)
+	for _, f := range files {
+		textSize += int64(f.text.Size())
+	}
+	if l.BeforeParse != nil {
+		l.BeforeParse(textSize)
+	}
+	limit := l.syntaxLimit(textSize)
 	l.parsed.SetLimit(limit)
 	c := newCorpus(t, cfg, files[:len(t.Documents)], limit)
 	if err := c.readDefinitions(ctx); err != nil {

@@ -30,6 +30,8 @@ type Options struct {
 	// CacheSize is the memory for text and syntax, in bytes. It affects only speed, never results.
 	// The default is [corpus.DefaultCacheSize].
 	CacheSize int64
+	// BeforeParse is [corpus.Loader.BeforeParse].
+	BeforeParse func(textSize int64)
 	// Today, if set, returns the date on which exceptions are judged. Without it, none expires.
 	Today func() config.Date
 	// Warnf, if set, receives problems that don't stop the work. It must be safe for concurrent use.
@@ -59,6 +61,7 @@ func Open(o Options) (*Workspace, error) {
 		return nil, err
 	}
 	w := &Workspace{options: o, dir: dir, loader: corpus.NewLoader(o.CacheSize), overlays: map[string]source.Change{}}
+	w.loader.BeforeParse = o.BeforeParse
 	if w.root, err = w.openRoot(); err != nil {
 		return nil, err
 	}
