@@ -89,10 +89,13 @@ func (c *Corpus) digestAll() {
 // the fastest order to load them in, because most links lead to older documents.
 func (c *Corpus) ReadingOrder() []*Summary {
 	var out []*Summary
+	// The rules for the principles of a domain use its other documents. The principles come one
+	// domain later, so that they don't wait while another processor loads these.
+	var previous []*Summary
 	for _, d := range c.Domains {
-		out = append(append(out, d.Documents[1:]...), d.First) // the rules for First use the others
+		out, previous = append(append(out, d.Documents[1:]...), previous...), d.Documents[:1]
 	}
-	return append(out, xslices.Filter(c.Documents, func(d *Summary) bool { return d.Domain == nil })...)
+	return slices.Concat(out, previous, xslices.Filter(c.Documents, func(d *Summary) bool { return d.Domain == nil }))
 }
 
 // collect concatenates one list of every digest, in path order.
