@@ -293,7 +293,7 @@ func (r *resolver) continuesList(m *parse.Mention, separator string, list *scope
 		return false
 	}
 	// In "Unlike billing P1, P2 allows it", the comma ends a clause.
-	_, next := neighbors(m)
+	next := wordAfter(m)
 	verbFollows := next != "" && !startsUpper(next) && !slices.Contains(listSeparators, " "+next+" ")
 	isThird := m.Previous != nil && m.Previous.Previous != nil
 	return !strings.HasPrefix(separator, ",") || !verbFollows || isThird
@@ -310,8 +310,11 @@ func hasTitleIn(m *parse.Mention, d *Domain) bool {
 
 // alternative returns the principle of another domain that a local number may also mean, or nil.
 func (r *resolver) alternative(m *parse.Mention) *Principle {
+	if r.isAlwaysLocal(m) {
+		return nil
+	}
 	s := r.adjacentDomain(m)
-	if s == nil || s.domain == nil || s.domain == r.d.Domain || r.isAlwaysLocal(m) || hasTitleIn(m, r.d.Domain) {
+	if s == nil || s.domain == nil || s.domain == r.d.Domain || hasTitleIn(m, r.d.Domain) {
 		return nil
 	}
 	return s.domain.Principle(m.Number)
@@ -381,7 +384,7 @@ func (r *resolver) domainInRemark(m *parse.Mention) *scope {
 
 // domainInSingular reads "payment P2" for the domain payments.
 func (r *resolver) domainInSingular(m *parse.Mention) *scope {
-	if before, _ := neighbors(m); before != "" {
+	if before := wordBefore(m); before != "" {
 		if d := r.domainNamed(strings.ToLower(before) + "s"); d != nil {
 			return &scope{domain: d}
 		}

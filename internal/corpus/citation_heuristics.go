@@ -29,19 +29,24 @@ var (
 // thousands of mentions.
 const contextBytes = 100
 
-// neighbors returns the words directly before and after a mention. A word is empty if
-// punctuation comes first.
-func neighbors(m *parse.Mention) (before, after string) {
-	before, after = strings.TrimSuffix(m.Before(), " "), strings.TrimPrefix(m.After(), " ")
-	before, after = before[max(0, len(before)-contextBytes):], after[:min(len(after), contextBytes)]
-	return before[len(strings.TrimRightFunc(before, unicode.IsLetter)):], after[:len(after)-len(strings.TrimLeftFunc(after, unicode.IsLetter))]
+// wordBefore returns the word directly before a mention, or "" if there is punctuation.
+func wordBefore(m *parse.Mention) string {
+	text := strings.TrimSuffix(m.Before(), " ")
+	text = text[max(0, len(text)-contextBytes):]
+	return text[len(strings.TrimRightFunc(text, unicode.IsLetter)):]
+}
+
+// wordAfter returns the word directly after a mention, or "" if there is punctuation.
+func wordAfter(m *parse.Mention) string {
+	text := strings.TrimPrefix(m.After(), " ")
+	text = text[:min(len(text), contextBytes)]
+	return text[:len(text)-len(strings.TrimLeftFunc(text, unicode.IsLetter))]
 }
 
 // namesOtherThing reports whether a number is part of a term such as "C5 instance". In
 // "(P4 latency)", the noun is a remark about the principle.
 func namesOtherThing(m *parse.Mention) bool {
-	_, after := neighbors(m)
-	return otherThings[strings.TrimSuffix(after, "s")] && !strings.HasSuffix(m.Before(), "(")
+	return otherThings[strings.TrimSuffix(wordAfter(m), "s")] && !strings.HasSuffix(m.Before(), "(")
 }
 
 // isMeasurement reports whether a number next to a domain's name is a percentile or a priority,
@@ -60,7 +65,7 @@ func (r *resolver) looksCited(m *parse.Mention, defined int) bool {
 	if m.Number > 2*defined {
 		return r.isClearlyCited(m)
 	}
-	before, after := neighbors(m)
+	before, after := wordBefore(m), wordAfter(m)
 	inList := m.Previous != nil && r.d.byMention[m.Previous.Index] != nil
 	titled := after != strings.ToLower(after) || strings.HasPrefix(m.After(), " (")
 	return m.Number <= defined+1 || m.Prefix != "" || inList || titled ||
@@ -75,13 +80,12 @@ func (r *resolver) isClearlyCited(m *parse.Mention) bool {
 	if m.Number >= lowestPercentile {
 		return false
 	}
-	before, _ := neighbors(m)
 	start, end := m.Parenthesis()
 	remark := m.Block.Prose.Text[start:end]
 	titled := strings.Contains(remark, " ") && IsTitleCase(remark)
 	endsRange := m.Range && m.Previous != nil && r.d.byMention[m.Previous.Index] != nil
 	alone := m.Kind == parse.PrincipleMention && strings.HasSuffix(m.Before(), "(") && strings.HasPrefix(m.After(), ")")
-	return titled || endsRange || alone || citingVerbs[strings.ToLower(before)]
+	return titled || endsRange || alone || citingVerbs[strings.ToLower(wordBefore(m))]
 }
 
 // IsQualified reports whether a citation has the form "billing P4", and can't be a percentile or a priority.
@@ -102,7 +106,7 @@ func (r *resolver) tooShort(m *parse.Mention) bool {
 // otherFolder reports whether the text calls a path a branch or a folder, and the path has
 // nothing to do with any domain.
 func (r *resolver) otherFolder(m *parse.Mention) bool {
-	before, after := neighbors(m)
+	before, after := wordBefore(m), wordAfter(m)
 	inDomain := slices.ContainsFunc(strings.Split(m.Path, "/"), func(name string) bool { return r.c.domainName[name] != nil || r.c.typos[name] != "" })
 	return !inDomain && path.Ext(m.Path) != ".md" && (folderWords[strings.ToLower(before)] || folderWords[after])
 }
