@@ -25,15 +25,20 @@ func sourceEmpty(p *check.Pass, d *corpus.Document) {
 	}
 }
 
-// reservedName matches the names of files and folders that Windows doesn't allow. See
+// isReservedName reports whether Windows forbids a name for a file or a folder. See
 // https://learn.microsoft.com/windows/win32/fileio/naming-a-file.
-var reservedName = regexp.MustCompile(`(?i)^(?:con|prn|aux|nul|(?:com|lpt)[1-9¹²³]) *(?:\.|$)|[<>:"\\|?*\x00-\x1f]|[. ]$`)
+func isReservedName(name string) bool {
+	forbidden := func(r rune) bool { return r < ' ' || strings.ContainsRune(`<>:"\|?*`, r) }
+	return deviceName.MatchString(name) || strings.ContainsFunc(name, forbidden) || strings.TrimRight(name, ". ") != name
+}
+
+var deviceName = regexp.MustCompile(`(?i)^(?:con|prn|aux|nul|(?:com|lpt)[1-9¹²³]) *(?:\.|$)`)
 
 func sourceReservedName(p *check.Pass, d *corpus.Document) {
 	prefix := ""
 	for name := range strings.SplitSeq(d.Path, "/") {
 		prefix = path.Join(prefix, name)
-		if reservedName.MatchString(name) {
+		if isReservedName(name) {
 			found := diag.At(d.File, point(0), prefix).Say("Windows doesn't allow the name “%s”, so git can't check out this document there", name)
 			found.Group = prefix
 			p.Report(found.Help(`rename it; avoid device names such as “aux”, a final period or space, and the characters <>:"\|?*`))
