@@ -97,7 +97,7 @@ func dropAmbiguous(defs []*Definition) []*Definition {
 // readUnspaced finds "###P4. Title", which Markdown treats as paragraph text.
 func (d *Document) readUnspaced() {
 	for _, b := range d.Blocks {
-		if b.Kind != ParagraphBlock || b.Quote > 0 || b.Item != nil || b.Generated {
+		if b.Kind != ParagraphBlock || b.Quote > 0 || b.Item != nil || b.Generated || !strings.Contains(d.File.Slice(b.Span), "#") {
 			continue
 		}
 		for at := b.Span.Start; at < b.Span.End; {
