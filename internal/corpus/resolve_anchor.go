@@ -103,7 +103,7 @@ func (r *resolver) fragment(ref *Reference, fragment string) {
 		return
 	}
 	ref.Status, ref.Problem, ref.Suggestion = Dangling, NoAnchor, r.nearestAnchor(anchors, fragment)
-	ref.Unverifiable = asPage && (anchors.HasIncludes || isPartial(ref.Target.Path))
+	ref.Unverifiable = asPage && (anchors.HasIncludes() || isPartial(ref.Target.Path))
 }
 
 // nearestAnchor returns the anchor that a fragment is probably a typo of, or "".

@@ -3,6 +3,9 @@ package parse
 import (
 	"regexp"
 	"strings"
+	"sync"
+
+	"atelier/internal/source"
 )
 
 // includeDirective matches the start of a line that makes a site generator insert other text.
@@ -23,39 +26,56 @@ var includeDirective = regexp.MustCompile(`^(?:` + strings.Join([]string{
 // "(limits)=", and the id of a JSX element or a shortcode.
 var customID = regexp.MustCompile(`\{[^{}]*#([^\s{}*]+)[^{}]*\}|^\(([^\s()]+)\)=$|\bid=\{?["']([^"']+)["']`)
 
+// generatorSyntax is what the lines of a document say to site generators.
+type generatorSyntax struct {
+	ids         map[string]bool
+	hasIncludes bool
+}
+
 // readCustomAnchors records the anchors that only site generators create.
 func (d *Document) readCustomAnchors() {
-	a := d.Anchors
 	for _, s := range d.Sections {
 		if open := strings.LastIndexByte(s.Text, '{'); open >= 0 && strings.HasSuffix(s.Text, "}") {
-			a.addCustom(Slug(strings.TrimSpace(s.Text[:open])), s.Anchor) // the braces may be a macro
+			d.Anchors.addCustom(Slug(strings.TrimSpace(s.Text[:open])), s.Anchor) // the braces may be a macro
 		}
 	}
-	fences, offset := d.Fences, 0
-	for line := range strings.Lines(d.File.Text) {
-		for len(fences) > 0 && (fences[0].Indented || fences[0].Span.End <= offset) {
+	var fences []source.Span
+	for _, f := range d.Fences {
+		if !f.Indented {
+			fences = append(fences, f.Span)
+		}
+	}
+	text := d.File.Text // the function must not keep the document in memory
+	d.Anchors.generatorSyntax = sync.OnceValue(func() generatorSyntax { return readGeneratorSyntax(text, fences) })
+}
+
+// readGeneratorSyntax reads the lines of a text, except those inside the fences, which are sorted.
+func readGeneratorSyntax(text string, fences []source.Span) generatorSyntax {
+	g, offset := generatorSyntax{ids: map[string]bool{}}, 0
+	for line := range strings.Lines(text) {
+		for len(fences) > 0 && fences[0].End <= offset {
 			fences = fences[1:]
 		}
-		if len(fences) == 0 || offset <= fences[0].Span.Start {
-			a.readCustomLine(strings.TrimSpace(line))
+		if len(fences) == 0 || offset <= fences[0].Start {
+			g.readLine(strings.TrimSpace(line))
 		}
 		offset += len(line)
 	}
+	return g
 }
 
-// readCustomLine reads a line outside of code. Most lines never reach a regular expression.
-func (a *Anchors) readCustomLine(line string) {
+// readLine reads a line outside of code. Most lines never reach a regular expression.
+func (g *generatorSyntax) readLine(line string) {
 	hasBrace := strings.Contains(line, "{")
 	if (hasBrace || startsLikeInclude(line)) && isInclude(line) {
-		a.HasIncludes = true
+		g.hasIncludes = true
 	}
 	if tab, found := strings.CutPrefix(line, `=== "`); found {
-		a.addCustom(Slug(tab), "")
+		g.ids[Slug(tab)] = true
 	}
-	hasID := strings.Contains(line, "=") && (strings.Contains(line, "id=") || strings.HasSuffix(line, ")="))
-	if hasBrace || hasID {
+	if hasBrace || strings.Contains(line, "id=") || strings.HasSuffix(line, ")=") {
 		for _, match := range customID.FindAllStringSubmatch(line, -1) {
-			a.addCustom(match[1]+match[2]+match[3], "")
+			g.ids[match[1]+match[2]+match[3]] = true
 		}
 	}
 }
@@ -87,5 +107,8 @@ func (a *Anchors) addCustom(id, heading string) {
 // If the id belongs to a heading, it returns the regular anchor of that heading.
 func (a *Anchors) Custom(id string) (heading string, found bool) {
 	heading, found = a.custom[id]
-	return heading, found
+	return heading, found || a.generatorSyntax().ids[id]
 }
+
+// HasIncludes reports whether a site generator inserts other text, which may have more anchors.
+func (a *Anchors) HasIncludes() bool { return a.generatorSyntax().hasIncludes }

@@ -19,14 +19,14 @@ var (
 	macro = regexp.MustCompile(`(?:^|[^$])(\{\{[^{}]+\}\}|\{%[^{}]+%\})`)
 )
 
-// findDirectives sets [Document.HasDirectives] for includes, macros, and the components outside of MDX files.
+// findDirectives records macros, includes in code, and the components outside of MDX files.
 func (d *Document) findDirectives() {
 	for _, tag := range d.RawHTML {
 		if tag.Policy == Plain {
 			d.noteComponent(tag.Span.Start)
 		}
 	}
-	d.HasDirectives = d.HasDirectives || d.Anchors.HasIncludes ||
+	d.hasDirectives = d.hasDirectives ||
 		slices.ContainsFunc(d.Fences, (*Fence).hasInclude) || slices.ContainsFunc(d.Blocks, (*Block).hasMacro)
 }
 
@@ -40,16 +40,16 @@ func (d *Document) noteJSX(at int) {
 func (d *Document) noteLostURL(at int) {
 	tag := d.File.Text[min(at, len(d.File.Text)):]
 	if name := componentWithAttribute.FindStringSubmatchIndex(tag); name != nil && urlAttributes[tag[name[2]:name[3]]] != nil {
-		d.HasDirectives = true
+		d.hasDirectives = true
 		d.Components = append(d.Components, source.Span{Start: at + name[2], End: at + name[3]})
 	}
 }
 
-// noteComponent sets [Document.HasDirectives] if a component starts at an offset. The site does show <Tabs>.
+// noteComponent records the component that starts at an offset, if any. The site does show <Tabs>.
 func (d *Document) noteComponent(at int) {
 	tag := d.File.Text[min(at, len(d.File.Text)):]
 	if startsComponent(util.StringToReadOnlyBytes(tag)) && !strings.HasPrefix(tag, "</") && !strings.HasPrefix(tag, "<Tabs") {
-		d.HasDirectives = true
+		d.hasDirectives = true
 		if name := componentWithAttribute.FindStringSubmatchIndex(tag); name != nil {
 			d.Components = append(d.Components, source.Span{Start: at + name[2], End: at + name[3]})
 		}

@@ -15,7 +15,7 @@ func TestHasDirectives(t *testing.T) {
 		"<Tabs>\n<TabItem value=\"a\">\nb\n</TabItem>\n</Tabs>": false,
 	} {
 		for _, name := range []string{"a.md", "a.mdx"} {
-			if Bytes(name, []byte(text)).HasDirectives != want {
+			if Bytes(name, []byte(text)).HasDirectives() != want {
 				t.Errorf("%s with %q: want %v", name, text, want)
 			}
 		}

@@ -33,11 +33,14 @@ type Outline struct {
 	Problems []*diag.Diagnostic
 	// HidesText is set if an unclosed code block or comment hides part of the document.
 	HidesText bool
-	// HasDirectives is set if the text has includes, macros, or components, which only another site generator can run.
-	HasDirectives bool
 	// HasDiagram is set if a code block has the [DiagramLanguage].
 	HasDiagram bool
+
+	hasDirectives bool // other than those of [Anchors.HasIncludes]
 }
+
+// HasDirectives reports whether the text has includes, macros, or components, which only another site generator can run.
+func (o *Outline) HasDirectives() bool { return o.hasDirectives || o.Anchors.HasIncludes() }
 
 // A TableExtent is the location and the header of a table.
 type TableExtent struct {

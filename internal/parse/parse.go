@@ -51,7 +51,8 @@ func TooLarge(path string, size int64) *Document {
 }
 
 func newDocument(file *source.File) *Document {
-	return &Document{Outline: &Outline{File: file, Anchors: &Anchors{}}, body: -1, defining: map[int]*Section{}}
+	anchors := &Anchors{generatorSyntax: func() generatorSyntax { return generatorSyntax{} }}
+	return &Document{Outline: &Outline{File: file, Anchors: anchors}, body: -1, defining: map[int]*Section{}}
 }
 
 // File parses valid text. prefixes are custom prefixes of principle ids, such as "SEC" for SEC-001.

@@ -18,7 +18,7 @@ func generatorNotes(c *corpus.Corpus) (notes []string) {
 		}
 	}
 	notePages("atelier doesn't run the includes, macros, or components on %s; see %s",
-		func(d *corpus.Summary) bool { return d.Outline().HasDirectives })
+		func(d *corpus.Summary) bool { return d.Outline().HasDirectives() })
 	notePages("the site includes %s marked as a draft, such as %s; to leave drafts out, list them in the ignore setting", isDraft)
 	return append(notes, mkDocsNotes(c)...)
 }
