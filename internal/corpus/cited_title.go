@@ -158,6 +158,9 @@ func prefixFold(text, title string) int {
 		return 0 // most titles differ in their first letter
 	}
 	i := 0
+	if strings.HasPrefix(text, title) {
+		i, title = len(title), "" // most of the others are exact
+	}
 	for _, want := range title {
 		if i >= len(text) {
 			return 0
