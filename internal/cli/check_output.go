@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -65,11 +66,10 @@ func (o *checkOptions) write(findings *report.Findings, outputs []outputFile, pr
 		return err
 	}
 	for _, output := range outputs {
-		var b bytes.Buffer
-		if err := report.Write(&b, output.format, findings, report.Options{Prefix: prefix, Infos: infos}); err != nil {
-			return err
+		write := func(w io.Writer) error {
+			return report.Write(w, output.format, findings, report.Options{Prefix: prefix, Infos: infos})
 		}
-		if err := workspace.WriteOutput(output.file, b.Bytes()); err != nil {
+		if err := workspace.WriteOutput(output.file, write); err != nil {
 			return err
 		}
 	}

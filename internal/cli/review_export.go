@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -214,21 +213,18 @@ func (o *reviewExportOptions) setLayout(s *workspace.Snapshot, list *review.List
 
 // writeExport writes a list to its file, or to stdout.
 func (o *reviewExportOptions) writeExport(s *workspace.Snapshot, list *review.List) error {
+	write := func(w io.Writer) error { return list.Write(w, o.format) }
 	if o.output == "" || o.output == "-" {
 		escaping := o.format
 		if o.format == "github" {
 			escaping = "markdown" // for the body of a pull request, and no commands
 		}
-		return o.env.out.Encode(escaping, func(w io.Writer) error { return list.Write(w, o.format) })
+		return o.env.out.Encode(escaping, write)
 	}
 	if err := s.CheckNotInput(o.output); err != nil {
 		return err
 	}
-	var b bytes.Buffer
-	if err := list.Write(&b, o.format); err != nil {
-		return err
-	}
-	if err := workspace.WriteOutput(o.output, b.Bytes()); err != nil {
+	if err := workspace.WriteOutput(o.output, write); err != nil {
 		return err
 	}
 	o.note("wrote %s to %s", plaintext.Count(len(list.Items), "item"), o.output)

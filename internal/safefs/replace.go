@@ -8,6 +8,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -28,6 +29,29 @@ var TestHookBeforeExchange = func(name string) {}
 // place of the file. Permissions are kept, and a symbolic link within root is
 // followed. Files that aren't regular and read-only files are refused.
 func Replace(root *os.Root, name string, old, content []byte) error {
+	return inLockedDir(root, name, func(r *replacement) error {
+		r.old, r.new = old, content
+		return r.run()
+	})
+}
+
+// Overwrite is like [Replace] for a file whose content doesn't matter, such as a report.
+// It holds neither the old nor the new content in memory.
+func Overwrite(root *os.Root, name string, write func(io.Writer) error) error {
+	return inLockedDir(root, name, func(r *replacement) error {
+		err := r.writeTemp(write)
+		if err == nil {
+			err = r.Rename(r.temp, r.name)
+		}
+		if err != nil {
+			_ = r.Remove(r.temp)
+		}
+		return err
+	})
+}
+
+// inLockedDir follows the links of a path, and starts a replacement with the lock of its folder.
+func inLockedDir(root *os.Root, name string, replace func(*replacement) error) error {
 	target, err := followLinks(root, name)
 	if err != nil {
 		return err
@@ -37,8 +61,8 @@ func Replace(root *os.Root, name string, old, content []byte) error {
 		return fmt.Errorf("cannot write %s: %w", name, Cause(err))
 	}
 	defer folder.close()
-	r := &replacement{lockedDir: folder, name: path.Base(target), old: old, new: content}
-	if err := r.run(); err != nil {
+	base := path.Base(target)
+	if err := replace(&replacement{lockedDir: folder, name: base, temp: tempName(base, randomBytes())}); err != nil {
 		return fmt.Errorf("cannot write %s: %w", name, Cause(err))
 	}
 	return nil
@@ -53,8 +77,7 @@ type replacement struct {
 }
 
 func (r *replacement) run() error {
-	mode, err := r.mode()
-	if err != nil {
+	if _, err := r.mode(); err != nil {
 		return err
 	}
 	current, err := ReadIfExists(r.FS(), r.name)
@@ -66,8 +89,7 @@ func (r *replacement) run() error {
 	case (current == nil) != (r.old == nil) || !bytes.Equal(current, r.old):
 		return ErrChanged
 	}
-	r.temp = tempName(r.name, randomBytes())
-	if err := r.write(mode); err != nil {
+	if err := r.writeTemp(func(w io.Writer) error { _, err := w.Write(r.new); return err }); err != nil {
 		_ = r.Remove(r.temp)
 		return err
 	}
@@ -93,14 +115,18 @@ func (r *replacement) mode() (fs.FileMode, error) {
 	}
 }
 
-// write writes the temporary file.
-func (r *replacement) write(mode fs.FileMode) error {
+// writeTemp writes the temporary file, with the permissions of the file.
+func (r *replacement) writeTemp(write func(io.Writer) error) error {
+	mode, err := r.mode()
+	if err != nil {
+		return err
+	}
 	file, err := r.OpenFile(r.temp, os.O_CREATE|os.O_EXCL|os.O_WRONLY, mode)
 	if err != nil {
 		return fmt.Errorf("cannot create a file in its folder: %w", Cause(err))
 	}
-	_, err = file.Write(r.new)
-	if r.old != nil {
+	err = write(file)
+	if _, missing := r.Lstat(r.name); missing == nil {
 		_ = file.Chmod(mode) // undo the umask, if the file system has permissions
 	}
 	if err == nil {

@@ -3,6 +3,7 @@ package safefs
 import (
 	"encoding/hex"
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -203,6 +204,27 @@ func TestKeepsPermissions(t *testing.T) {
 	}
 	if info, err := os.Stat(file); err != nil || info.Mode().Perm() != 0o664 {
 		t.Errorf("%v %v", info.Mode(), err)
+	}
+}
+
+func TestOverwrite(t *testing.T) {
+	root, file := replaced(t)
+	before := read(t, file)
+	if err := os.Chmod(file, 0o660); err != nil {
+		t.Fatal(err)
+	}
+	writing := func(text string, result error) func(io.Writer) error {
+		return func(w io.Writer) error { _, _ = io.WriteString(w, text); return result }
+	}
+	if err := Overwrite(root, filepath.Base(file), writing("half", io.ErrShortWrite)); err == nil || read(t, file) != before {
+		t.Errorf("a failed write returned %v and left %q", err, read(t, file))
+	}
+	noTempFiles(t, root.Name())
+	if err := Overwrite(root, filepath.Base(file), writing("whole", nil)); err != nil || read(t, file) != "whole" {
+		t.Errorf("a write returned %v and left %q", err, read(t, file))
+	}
+	if info, _ := os.Stat(file); info.Mode().Perm() != 0o660 {
+		t.Errorf("the permissions are now %v", info.Mode())
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -18,12 +19,11 @@ import (
 )
 
 // WriteOutput writes a file that the command line names, whatever it contains.
-func WriteOutput(name string, content []byte) error {
-	old, err := ReadOutput(name)
-	if err != nil {
+func WriteOutput(name string, write func(io.Writer) error) error {
+	if err := RefuseLinks(name); err != nil {
 		return err
 	}
-	return RewriteOutput(name, old, content)
+	return writeOutput(name, write, func(root *os.Root, base string) error { return safefs.Overwrite(root, base, write) })
 }
 
 // ReadOutput returns what a file that the command line names contains, or nil.
@@ -38,15 +38,24 @@ func ReadOutput(name string) ([]byte, error) {
 	return content, nil
 }
 
-// RewriteOutput writes a file from the command line. It uses [safefs.Replace] for a regular
-// file, and writes through a symbolic link, a pipe, or a device.
+// RewriteOutput writes a file from the command line, unless it has changed since [ReadOutput] returned old.
 func RewriteOutput(name string, old, content []byte) error {
+	write := func(w io.Writer) error { _, err := w.Write(content); return err }
+	return writeOutput(name, write, func(root *os.Root, base string) error { return safefs.Replace(root, base, old, content) })
+}
+
+// writeOutput calls replace for a regular or a new file. It writes through a symbolic link, a pipe, or a device.
+func writeOutput(name string, write func(io.Writer) error, replace func(folder *os.Root, base string) error) error {
 	if err := CheckOutputPath(name); err != nil {
 		return err
 	}
 	info, err := os.Lstat(name)
 	if err == nil && !info.IsDir() && !info.Mode().IsRegular() {
-		if err := os.WriteFile(name, content, 0o644); err != nil {
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o644)
+		if err == nil {
+			err = cmp.Or(write(file), file.Close())
+		}
+		if err != nil {
 			return fmt.Errorf("cannot write %s: %w", name, safefs.Cause(err))
 		}
 		return nil
@@ -57,7 +66,7 @@ func RewriteOutput(name string, old, content []byte) error {
 	}
 	defer root.Close()
 	safefs.Recover(root, ".", func(string, ...any) {})
-	return safefs.Replace(root, filepath.Base(name), old, content)
+	return replace(root, filepath.Base(name))
 }
 
 // CheckOutputPath checks early whether a file from the command line can be written.
