@@ -132,6 +132,10 @@ func (o *refactorOptions) run(ctx context.Context, command string, args []string
 		o.notes(describePlaces(skippedHeading, result.Skipped))
 		return o.printDiff(w.PrefixFrom(""), result.Changes...)
 	}
+	// Print first. If that fails, the text must still be in its file.
+	if err := o.printPlaces("Removed text:", result.Removed); err != nil {
+		return err
+	}
 	if err := transaction.Commit(result.Changes); err != nil {
 		return err
 	}
@@ -166,12 +170,19 @@ func describePlaces(heading string, places []refactor.Place) []string {
 	return lines
 }
 
-// report says what has changed, and what is left to do.
-func (o *refactorOptions) report(ctx context.Context, w *workspace.Workspace, result *refactor.Result) error {
-	for _, line := range append(describePlaces("Removed text:", result.Removed), describePlaces(skippedHeading, result.Skipped)...) {
+func (o *refactorOptions) printPlaces(heading string, places []refactor.Place) error {
+	for _, line := range describePlaces(heading, places) {
 		if err := o.print(line + "\n"); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// report says what has changed, and what is left to do.
+func (o *refactorOptions) report(ctx context.Context, w *workspace.Workspace, result *refactor.Result) error {
+	if err := o.printPlaces(skippedHeading, result.Skipped); err != nil {
+		return err
 	}
 	o.note("%s; %s changed", cmp.Or(result.Summary, "it already has this name"), plaintext.Count(len(result.Changes)-len(result.Moves), "file"))
 	if prefix := w.RepositoryPrefix(); prefix != "" && len(result.Moves) > 0 {
