@@ -3,6 +3,7 @@ package refactor
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -80,6 +81,9 @@ func nextNumber(c *corpus.Corpus, sibling *corpus.Principle) int {
 // into tables and definitions that belong to all principles, so the span ends before those.
 func sectionSpan(d *corpus.Document, p *corpus.Principle) source.Span {
 	span := between(d.File.LineSpan(d.File.Line(p.NumberSpan.Start)).Start, p.Heading.Body.End)
+	if span.End < d.File.Size() {
+		span.End = preambleStart(d, span)
+	}
 	if p != p.Domain.Principles[len(p.Domain.Principles)-1] {
 		return span
 	}
@@ -96,6 +100,25 @@ func sectionSpan(d *corpus.Document, p *corpus.Principle) source.Span {
 		}
 	}
 	return span
+}
+
+// preambleLine matches a line that is only a comment or an anchor.
+var preambleLine = regexp.MustCompile(`^ {0,3}(?:<!--.*-->|<a [^>]*>(?:</a>)?)\s*$`)
+
+// preambleStart returns where the comments and anchors at the end of a section start, or else its
+// end. They belong to the next heading, except for the markers of generated blocks.
+func preambleStart(d *corpus.Document, section source.Span) int {
+	start := section.End
+	for number := d.File.Line(section.End) - 1; number > d.File.Line(section.Start); number-- {
+		line := d.File.LineSpan(number)
+		text := d.File.Slice(line)
+		if preambleLine.MatchString(text) && !strings.Contains(text, "atelier:end") {
+			start = line.Start
+		} else if strings.TrimSpace(text) != "" {
+			break
+		}
+	}
+	return start
 }
 
 func (p *Plan) insertHeading(d *corpus.Document, previous *corpus.Principle, id, title string) {
