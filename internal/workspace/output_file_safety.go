@@ -51,7 +51,11 @@ func writeOutput(name string, write func(io.Writer) error, replace func(folder *
 	}
 	info, err := os.Lstat(name)
 	if err == nil && !info.IsDir() && !info.Mode().IsRegular() {
-		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o644)
+		mode := os.O_TRUNC
+		if strings.HasPrefix(name, "/dev/") || strings.HasPrefix(name, "/proc/") {
+			mode = os.O_APPEND // the shell has opened it, and may have done so with >>
+		}
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|mode, 0o644)
 		if err == nil {
 			err = cmp.Or(write(file), file.Close())
 		}
