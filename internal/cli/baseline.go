@@ -106,7 +106,7 @@ func (o *baselineOptions) save(s *workspace.Snapshot, update *workspace.Baseline
 	s.RecoverWrites()
 	if o.file == "" {
 		_, err = s.Workspace().Apply([]source.Change{update.Change})
-	} else if err = s.CheckNotInput(o.file); err == nil {
+	} else if err = s.CheckNotCorpusFile(o.file); err == nil {
 		err = workspace.RewriteOutput(o.file, update.Old, update.New)
 	}
 	if err != nil {

@@ -93,7 +93,7 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	o.setLayout(s, list)
-	if err := o.writeExport(s, list); err != nil {
+	if err := o.writeExport(ctx, s, list); err != nil {
 		return err
 	}
 	if list.Omitted > 0 && o.diff == "" {
@@ -212,7 +212,7 @@ func (o *reviewExportOptions) setLayout(s *workspace.Snapshot, list *review.List
 }
 
 // writeExport writes a list to its file, or to stdout.
-func (o *reviewExportOptions) writeExport(s *workspace.Snapshot, list *review.List) error {
+func (o *reviewExportOptions) writeExport(ctx context.Context, s *workspace.Snapshot, list *review.List) error {
 	write := func(w io.Writer) error { return list.Write(w, o.format) }
 	if o.output == "" || o.output == "-" {
 		escaping := o.format
@@ -228,6 +228,9 @@ func (o *reviewExportOptions) writeExport(s *workspace.Snapshot, list *review.Li
 		return err
 	}
 	o.note("wrote %s to %s", plaintext.Count(len(list.Items), "item"), o.output)
+	if s.WouldRead(ctx, o.output) {
+		o.warn("atelier will read %s as one of your documents, and won't overwrite it; to prevent that, add it to .gitignore", o.output)
+	}
 	if extension := strings.TrimPrefix(filepath.Ext(o.output), "."); extension != o.format && slices.Contains([]string{"json", "csv"}, extension) {
 		o.warn("the file has the format %s; to match its name, add --format %s", o.format, extension)
 	}

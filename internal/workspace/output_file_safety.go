@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -12,8 +13,11 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/check"
 	"atelier/internal/config"
 	"atelier/internal/filetree"
+	"atelier/internal/git"
+	"atelier/internal/lockfile"
 	"atelier/internal/safefs"
 	"atelier/site/outdir"
 )
@@ -118,16 +122,52 @@ func untrustedLink(name string) (link, top string) {
 	return "", ""
 }
 
-// CheckNotInput returns an error if an output file would overwrite a file of the corpus.
+// CheckNotInput returns an error if a report or an export would overwrite a file that atelier reads.
 func (s *Snapshot) CheckNotInput(name string) error {
-	own, inside := safefs.RelPath(s.workspace.dir, name)
-	if _, err := os.Stat(name); err != nil || !inside {
-		return nil
+	o := s.workspace.options
+	if err := refuseToOverwrite(name, filepath.Join(s.workspace.dir, check.BaselineFile), o.BaselineFile); err != nil {
+		return err
 	}
-	if s.corpus.Summary(own) != nil || own == config.FileName || own == s.corpus.Config.Phase {
-		return fmt.Errorf("cannot write %s: it is part of the corpus; choose another file", name)
+	return s.CheckNotCorpusFile(name)
+}
+
+// CheckNotCorpusFile is like [Snapshot.CheckNotInput], but allows a baseline.
+func (s *Snapshot) CheckNotCorpusFile(name string) error {
+	cfg := s.corpus.Config
+	own, inside := safefs.RelPath(s.workspace.dir, name)
+	isSetting := slices.Contains([]string{config.FileName, cfg.Phase, cfg.Signoffs()}, own) || filetree.InFolder(own, cfg.Patterns())
+	if inside && (s.corpus.Summary(own) != nil || isSetting || lockfile.Contains(own)) {
+		return refuseToOverwrite(name, name)
+	}
+	return refuseToOverwrite(name, s.workspace.options.ConfigFile)
+}
+
+// refuseToOverwrite returns an error if an output is an existing file among the inputs.
+func refuseToOverwrite(output string, inputs ...string) error {
+	target, err := os.Stat(output)
+	if err != nil {
+		return nil // a new file
+	}
+	for _, input := range inputs {
+		if info, err := os.Stat(input); err == nil && os.SameFile(info, target) {
+			return fmt.Errorf("cannot write %s: it is part of the corpus; choose another file", output)
+		}
 	}
 	return nil
+}
+
+// WouldRead reports whether the next run would read a new file as a document.
+func (s *Snapshot) WouldRead(ctx context.Context, name string) bool {
+	own, inside := safefs.RelPath(s.workspace.dir, name)
+	if !inside || !filetree.Reads(s.corpus.Config, own) {
+		return false
+	}
+	repository, err := git.Open(ctx, s.workspace.dir)
+	if err != nil {
+		return true
+	}
+	ignored, _ := repository.WouldIgnore(ctx, []string{own})
+	return !ignored[own]
 }
 
 // SiteFolder returns the folder for the site: the given folder, or _site in the corpus
