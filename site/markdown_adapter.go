@@ -172,17 +172,15 @@ func (p *placement) ListsViolations(line int) bool {
 
 // Violation implements [markdown.Page]. The description ends with a link to the anti-pattern.
 func (p *placement) Violation(line int) (template.HTML, bool) {
-	for _, v := range p.doc.ViolationRows {
-		if v.Row.Span.Start != line {
-			continue
-		}
-		description := p.s.violationText(p.renderable, v.Violation, p.url)
-		if pattern := p.s.patternOf(v.Violation, p.url); pattern != nil {
-			description += "&ensp;" + row{Text: pattern.Text, URL: pattern.URL, Class: "name"}.link()
-		}
-		return description, true
+	v := p.doc.ViolationRowAt(line)
+	if v == nil {
+		return "", false
 	}
-	return "", false
+	description := p.s.violationText(p.renderable, v.Violation, p.url)
+	if pattern := p.s.patternOf(v.Violation, p.url); pattern != nil {
+		description += "&ensp;" + row{Text: pattern.Text, URL: pattern.URL, Class: "name"}.link()
+	}
+	return description, true
 }
 
 // Generated implements [markdown.Page].

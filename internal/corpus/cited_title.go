@@ -188,6 +188,9 @@ func prefixFold(text, title string) int {
 // nearPrefix returns the length of the prefix of text that nearly matches title, give or take one
 // word. If whole is set, all of text must match.
 func nearPrefix(text, title string, whole bool) int {
+	if len(title) > 2*maxLookahead {
+		return 0 // the text is far shorter
+	}
 	bound := utf8.RuneCountInString(title) / 5
 	if bound == 0 {
 		return 0

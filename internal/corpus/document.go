@@ -139,7 +139,13 @@ func (c *Corpus) DamagesMarkup(e diag.Edit) bool {
 }
 
 // ViolationRow returns the syntax of one of the document's violations.
-func (d *Document) ViolationRow(v *Violation) *ViolationRow {
-	i, _ := slices.BinarySearchFunc(d.ViolationRows, v, func(row *ViolationRow, v *Violation) int { return row.Span.Start - v.Span.Start })
+func (d *Document) ViolationRow(v *Violation) *ViolationRow { return d.ViolationRowAt(v.Span.Start) }
+
+// ViolationRowAt returns the violation whose line starts at an offset, or nil.
+func (d *Document) ViolationRowAt(start int) *ViolationRow {
+	i, found := slices.BinarySearchFunc(d.ViolationRows, start, func(row *ViolationRow, start int) int { return row.Span.Start - start })
+	if !found {
+		return nil
+	}
 	return d.ViolationRows[i]
 }
