@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -25,24 +26,38 @@ func fixes(out Result, safe bool) []source.Change {
 			continue // see postponeFixes
 		}
 		for _, e := range d.Fix.Edits {
-			if !slices.Contains(edits[e.File.Path], e) {
-				edits[e.File.Path] = append(edits[e.File.Path], e)
+			if i, isChosen := positionOf(edits[e.File.Path], e); !isChosen {
+				edits[e.File.Path] = slices.Insert(edits[e.File.Path], i, e)
 			}
 		}
 	}
 	return diag.Changes(slices.Concat(slices.Collect(maps.Values(edits))...))
 }
 
-// overlaps reports whether any of the edits overlaps a chosen one.
+// positionOf searches the sorted edits of a file.
+func positionOf(sorted []diag.Edit, e diag.Edit) (i int, found bool) {
+	return slices.BinarySearchFunc(sorted, e, func(a, b diag.Edit) int {
+		return cmp.Or(a.Span.Start-b.Span.Start, a.Span.End-b.Span.End, cmp.Compare(a.Text, b.Text))
+	})
+}
+
+// overlaps reports whether any of the edits conflicts with a chosen one.
 func overlaps(chosen map[string][]diag.Edit, edits []diag.Edit) bool {
 	for _, e := range edits {
-		for _, other := range chosen[e.File.Path] {
-			if other != e && e.Span.Start <= other.Span.End && other.Span.Start <= e.Span.End {
-				return true
-			}
+		sorted := chosen[e.File.Path]
+		i, isChosen := positionOf(sorted, e)
+		neighbors := sorted[max(0, i-1):min(len(sorted), i+1)]
+		if !isChosen && slices.ContainsFunc(neighbors, func(other diag.Edit) bool { return conflict(e, other) }) {
+			return true
 		}
 	}
 	return false
+}
+
+// conflict reports whether two edits overlap or touch. Only deletions may touch, as they do for a run of duplicate rows.
+func conflict(a, b diag.Edit) bool {
+	gap := max(a.Span.Start, b.Span.Start) - min(a.Span.End, b.Span.End)
+	return gap < 0 || (gap == 0 && (a.Text != "" || b.Text != ""))
 }
 
 // postponeFixes makes the fixes of late findings unsafe while the corpus has an error, or their file
