@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/internal/routes"
@@ -26,7 +27,7 @@ func (s *builder) core(core *corpus.Core) view {
 	url := routes.CorePage(core)
 	v := &corePage{frame: s.frame(url, "core-principle", core.Title, inMatrix)}
 	v.Title = core.ID() + " " + brief(core.Title)
-	v.Description = shorten(core.Rule, 160)
+	v.Description = plaintext.Shorten(core.Rule, 160)
 	v.Twin, v.Findings = relative(url, routes.MarkdownURL(url), ""), s.findingsOf(core.Document, core.Definition, nil)
 	v.Crumbs = []row{{Text: "Core", URL: s.documentLink(url, core.Document)}, {Text: core.ID()}}
 	v.Side = s.coreSide(url)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
 	"atelier/internal/matrix"
 	"atelier/internal/routes"
@@ -225,7 +226,7 @@ func (s *builder) bar(root, section string) []row {
 	var domain []row
 	if d := s.onlyDomain(); d != nil {
 		const maxLength = 24 // the bar has one line
-		domain = []row{{Text: shorten(domainTitle(d), maxLength), URL: root + escapePath(s.documentURL(d.First)), Current: section == inDomains}}
+		domain = []row{{Text: plaintext.Shorten(domainTitle(d), maxLength), URL: root + escapePath(s.documentURL(d.First)), Current: section == inDomains}}
 	}
 	return append(domain, siteLinks(root, section, []siteLink{
 		{inDomains, s.index.Domains}, {inAntiPatterns, s.index.AntiPatterns}, {inReview, s.index.Checklists}, {inMatrix, s.matrixURL()}, {inChanges, s.changesURL()},

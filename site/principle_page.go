@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/internal/routes"
@@ -39,7 +40,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	d := p.Domain
 	v := &principlePage{frame: s.frame(url, "principle", p.Title, inDomains)}
 	v.Title = brief(p.Title) + " · " + domainTitle(d) + " " + p.ID()
-	v.Description = shorten(p.Rule, 160)
+	v.Description = plaintext.Shorten(p.Rule, 160)
 	v.Crumbs = []row{{Text: domainTitle(d), URL: s.documentLink(url, d.First)}, {Text: p.ID()}}
 	v.Side = s.domainSide(d, url, true)
 	v.Twin, v.Print = relative(url, routes.MarkdownURL(url), ""), relative(url, routes.PrintPage(d), "")

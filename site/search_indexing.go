@@ -5,6 +5,7 @@ import (
 	"path"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/matrix"
@@ -202,7 +203,7 @@ func (b *unitBuilder) rows() {
 // violation returns the unit of a violation, without its URL.
 func (b *unitBuilder) violation(v *corpus.ViolationRow) search.Unit {
 	description, consequence := splitViolation(v.Text)
-	u := search.Unit{Kind: search.Violation, Label: shorten(description, labelBytes), Headings: b.headings(nil)}
+	u := search.Unit{Kind: search.Violation, Label: plaintext.Shorten(description, labelBytes), Headings: b.headings(nil)}
 	u.Topic, u.Keywords = b.topic(v.Principles), violationName(v.Text)
 	if v.ID != "" {
 		u.IDs, u.Title, u.Note = []string{v.ID}, v.ID, v.ID
@@ -218,7 +219,7 @@ func (b *unitBuilder) violation(v *corpus.ViolationRow) search.Unit {
 	if len(titles) > 0 {
 		u.Excerpt = "Breaks the principle “" + strings.Join(titles, "” and “") + "”"
 	}
-	u.Excerpt = strings.TrimSpace(u.Excerpt + " " + shorten(consequence, excerptBytes))
+	u.Excerpt = strings.TrimSpace(u.Excerpt + " " + plaintext.Shorten(consequence, excerptBytes))
 	// Index only the numbers of the breached principles, because the cell just repeats their titles.
 	u.Body = strings.Join(breaches, ", ")
 	for _, cited := range standards.Find(v.Text) {
@@ -317,7 +318,7 @@ func (b *unitBuilder) text() {
 		}
 		u := cmp.Or(rowOf[block], unit(block.Section))
 		if !strings.HasSuffix(u.Excerpt, "…") && rowOf[block] == nil && block.Kind == parse.ParagraphBlock && !block.Header {
-			u.Excerpt = shorten(strings.TrimSpace(u.Excerpt+" "+b.s.named(block, references[block])), excerptBytes)
+			u.Excerpt = plaintext.Shorten(strings.TrimSpace(u.Excerpt+" "+b.s.named(block, references[block])), excerptBytes)
 		}
 		texts[u] = append(texts[u], block.Prose.Text)
 		if rowOf[block] == nil && u != b.bySection[nil] {
@@ -327,7 +328,7 @@ func (b *unitBuilder) text() {
 	for _, h := range b.doc.HTMLTexts {
 		u := unit(h.Section)
 		if u.Excerpt == "" {
-			u.Excerpt = shorten(h.Text, excerptBytes)
+			u.Excerpt = plaintext.Shorten(h.Text, excerptBytes)
 		}
 		texts[u] = append(texts[u], h.Text)
 	}

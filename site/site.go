@@ -16,9 +16,9 @@ import (
 	"strings"
 	"sync"
 	"time"
-	"unicode/utf8"
 
 	"atelier/internal/base/lru"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
 	"atelier/internal/diag"
 	"atelier/internal/filetree"
@@ -377,24 +377,11 @@ func describeDocument(d *corpus.Summary) string {
 	if text, ok := d.Outline().Front.Values["description"].(string); ok {
 		return text
 	}
-	return cmp.Or(shorten(d.Outline().Lead, 160), d.Outline().Title)
+	return cmp.Or(plaintext.Shorten(d.Outline().Lead, 160), d.Outline().Title)
 }
 
 // brief limits the length of a title. Pages can repeat a title thousands of times, which could fill the disk.
-func brief(title string) string { return shorten(title, 300) }
-
-// shorten truncates text to a number of bytes, at a word boundary if possible.
-func shorten(text string, limit int) string {
-	if len(text) <= limit {
-		return text
-	}
-	cut := strings.LastIndexByte(text[:limit], ' ')
-	if cut <= 0 {
-		for cut = limit; cut > 0 && !utf8.RuneStart(text[cut]); cut-- { // one long word
-		}
-	}
-	return strings.TrimRight(text[:cut], ",;:.—– ") + "…"
-}
+func brief(title string) string { return plaintext.Shorten(title, 300) }
 
 // hostedMissing writes the 404 page. Hosts serve it at any depth, so its links start with the site's path or
 // "/".

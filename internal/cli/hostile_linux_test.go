@@ -250,6 +250,9 @@ func hostileInputs() map[string]func(size int) map[string]string {
 		}
 		return withPrinciples(files)
 	}
+	out["citations of a long title"] = func(size int) map[string]string {
+		return map[string]string{"domains/b/first-principles.md": "# B\n\n### P1. " + strings.Repeat("word ", size/10) + "\n\n" + strings.Repeat("A wait has an end (P1 says so).\n\n", size/66)}
+	}
 	out["sign-offs"] = signoffs
 	out["baseline"] = func(size int) map[string]string {
 		var b strings.Builder

@@ -70,11 +70,14 @@ func (d *Document) violation(t *Table, row *parse.Row) *ViolationRow {
 	if len(v.Principles) == 0 {
 		v.Principles, v.Secondary = v.Secondary, nil
 	}
-	v.breaches = d.principlesOf(v.Principles)
-	v.primary = len(v.breaches)
-	v.breaches = append(v.breaches, d.principlesOf(v.Secondary)...)
+	primary := d.principlesOf(v.Principles)
+	all := append(primary, d.principlesOf(v.Secondary)...)
+	v.breaches, v.primary = all[:min(len(all), MaxBreaches)], min(len(primary), MaxBreaches)
 	return v
 }
+
+// MaxBreaches limits the principles that count for a violation, because the page of each one repeats it.
+const MaxBreaches = 16
 
 func (v *ViolationRow) addAntiPatterns(d *Document, cell *parse.Block) {
 	for _, m := range mentionsOf(cell, parse.SlugMention) {

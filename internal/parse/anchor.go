@@ -12,8 +12,10 @@ import (
 )
 
 // Slug returns GitHub's anchor for a heading. It lowercases the text, turns spaces into hyphens,
-// and removes punctuation other than hyphens and connectors such as "_".
+// and removes punctuation other than hyphens and connectors such as "_". Unlike GitHub, it reads only
+// the first 500 bytes, because thousands of pages may link to one heading.
 func Slug(text string) string {
+	text = text[:min(len(text), 500)]
 	var b strings.Builder
 	b.Grow(len(text))
 	for _, r := range text {

@@ -37,7 +37,7 @@ func (l *List) changeList(b *bufio.Writer, m markup) {
 		fmt.Fprintf(b, "  - Look at %s.\n", m.text(e.Look))
 		fmt.Fprintf(b, "  - Breach: %s. Fine: %s.\n", m.text(e.Breach), m.text(e.Fine))
 		for _, p := range i.Principles[:min(1, len(i.Principles))] {
-			fmt.Fprintf(b, "  - [%s](%s)%s\n", m.text(p.Name()+" "+p.Title), m.principleURL(p), m.text(reason(p)))
+			fmt.Fprintf(b, "  - [%s](%s)%s\n", m.text(p.Name()+" "+briefTitle(p)), m.principleURL(p), m.text(reason(p)))
 		}
 		fmt.Fprintf(b, "  - %s", codeSpan(i.ID))
 		if l.Explain {

@@ -103,7 +103,7 @@ func places(i *Item) []string {
 func jsonPrinciples(principles []*corpus.Principle) []jsonPrinciple {
 	out := []jsonPrinciple{}
 	for _, p := range principles {
-		out = append(out, jsonPrinciple{principleName(p), p.Title, principleLink(p, func(path string) string { return path })})
+		out = append(out, jsonPrinciple{principleName(p), briefTitle(p), principleLink(p, func(path string) string { return path })})
 	}
 	return out
 }
@@ -137,7 +137,7 @@ func (l *List) csv(w io.Writer) error {
 func principleCell(principles []*corpus.Principle) string {
 	var out []string
 	for _, p := range principles {
-		out = append(out, p.Domain.Short+" "+p.ID()+" "+p.Title)
+		out = append(out, p.Domain.Short+" "+p.ID()+" "+briefTitle(p))
 	}
 	return strings.Join(out, "; ")
 }

@@ -281,3 +281,6 @@ func targets(refs []*corpus.Reference) []*corpus.Principle {
 	}
 	return unique(out)
 }
+
+// briefTitle limits the title of a principle, for output that repeats it with every item.
+func briefTitle(p *corpus.Principle) string { return plaintext.Shorten(p.Title, 300) }

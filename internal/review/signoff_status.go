@@ -71,7 +71,7 @@ func changesSince(s *Signoff, i *Item) []string {
 	for _, p := range fresh {
 		at := slices.IndexFunc(left, func(a AcceptedPrinciple) bool { return a.Name == principleName(p) })
 		if at < 0 {
-			out = append(out, "also breaches "+principleName(p)+" "+p.Title)
+			out = append(out, "also breaches "+principleName(p)+" "+briefTitle(p))
 			continue
 		}
 		out = append(out, principleName(p)+": "+wordDiff(left[at].Text, principleText(p)))

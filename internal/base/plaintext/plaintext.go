@@ -37,6 +37,19 @@ func SkipASCII(text string) string {
 	return text
 }
 
+// Shorten truncates text to a number of bytes, at a word boundary if possible.
+func Shorten(text string, limit int) string {
+	if len(text) <= limit {
+		return text
+	}
+	cut := strings.LastIndexByte(text[:limit], ' ')
+	if cut <= 0 {
+		for cut = limit; cut > 0 && !utf8.RuneStart(text[cut]); cut-- { // one long word
+		}
+	}
+	return strings.TrimRight(text[:cut], ",;:.—– ") + "…"
+}
+
 // Count returns a number with its noun: "1 item", "12 items".
 func Count(n int, noun string) string {
 	if n == 1 {

@@ -34,6 +34,12 @@ func formatLeftover(p *check.Pass, d *corpus.Document) {
 			}
 		}
 	}
+	for _, v := range d.ViolationRows {
+		if n := len(v.Principles) + len(v.Secondary); n > corpus.MaxBreaches {
+			p.Report(diag.At(d.File, v.BreachSpan, "").Say("this row names %d principles, but atelier reads at most %d", n, corpus.MaxBreaches).
+				Help("name only the main ones, or split the row"))
+		}
+	}
 	for _, r := range d.Relations {
 		p.Report(leftover(d, r.Document.Block, corpus.Breached))
 	}
