@@ -139,7 +139,7 @@ func (o *refactorOptions) run(ctx context.Context, command string, args []string
 	if err := transaction.Commit(result.Changes); err != nil {
 		return err
 	}
-	return o.report(ctx, w, result)
+	return o.report(ctx, w, command, result)
 }
 
 func (o *refactorOptions) plan(ctx context.Context, w *workspace.Workspace, build func(*workspace.Snapshot) (refactor.Operation, error)) (*refactor.Result, error) {
@@ -180,13 +180,13 @@ func (o *refactorOptions) printPlaces(heading string, places []refactor.Place) e
 }
 
 // report says what has changed, and what is left to do.
-func (o *refactorOptions) report(ctx context.Context, w *workspace.Workspace, result *refactor.Result) error {
+func (o *refactorOptions) report(ctx context.Context, w *workspace.Workspace, command string, result *refactor.Result) error {
 	if err := o.printPlaces(skippedHeading, result.Skipped); err != nil {
 		return err
 	}
 	o.note("%s; %s changed", cmp.Or(result.Summary, "it already has this name"), plaintext.Count(len(result.Changes)-len(result.Moves), "file"))
-	if prefix := w.RepositoryPrefix(); prefix != "" && len(result.Moves) > 0 {
-		o.note("files outside of %s weren't read; search them for the old path", prefix)
+	if prefix := w.RepositoryPrefix(); prefix != "" && command != "new principle" && len(result.Changes) > 0 {
+		o.note("files outside of %s weren't read; search them for the old name", prefix)
 	}
 	s, err := w.Snapshot(ctx)
 	if err != nil {

@@ -28,7 +28,8 @@ func (r *resolver) linkAnchor(ref *Reference, name, fragment string) {
 		}
 	}
 	r.fragment(ref, fragment)
-	if ref.Target == nil && r.generator == nil && source.IsMarkdown(ref.Path) && r.c.skippedFileLacks(ref.Path, ref.Anchor) {
+	isSkippedFile := ref.Target == nil && source.IsMarkdown(ref.Path) && r.c.LinkGenerator(ref.Path) == nil // a generator has other anchors
+	if isSkippedFile && r.c.skippedFileLacks(ref.Path, ref.Anchor) {
 		*ref = Reference{Status: Dangling, Problem: NoAnchor, Path: ref.Path, Anchor: ref.Anchor}
 	}
 }

@@ -56,6 +56,8 @@ func ExclusionReason(cfg *config.Config, name string) string {
 		}
 	}
 	switch {
+	case slices.ContainsFunc(cfg.Corpora, func(folder string) bool { return InFolder(name, folder) }):
+		return "it is in a separate corpus"
 	case config.Match(cfg.Ignore, name):
 		return "the configuration ignores it"
 	case cfg.Excluded(name):
