@@ -91,6 +91,17 @@ var generatorFiles, anyGeneratorFile = func() (each []*regexp.Regexp, all *regex
 	return each, regexp.MustCompile(`^(?:` + strings.Join(patterns, "|") + `)$`)
 }()
 
+// PublishesFolder reports whether a file name is that of a generator's configuration, and
+// folder is the name of one of its default content folders.
+func PublishesFolder(file, folder string) bool {
+	for i, kind := range generatorKinds {
+		if kind.marker == "" && slices.Contains(strings.Fields(kind.content), folder) && generatorFiles[i].MatchString(file) {
+			return true
+		}
+	}
+	return false
+}
+
 // findGenerators returns the generators by content folder. It runs after the walk.
 func findGenerators(t *filetree.Tree, cfg *config.Config) map[string]*Generator {
 	found := map[string]*Generator{}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"atelier/internal/base/xslices"
@@ -172,6 +174,9 @@ func (s *Snapshot) ScopeNotes() []string {
 	if cfg.Plain && cfg.File == "" && len(cfg.Corpora) == 0 {
 		notes = append(notes, "Reading all Markdown files. "+nextStep(cfg)+w.RootFlag())
 	}
+	if file := s.generatorAbove(); file != "" {
+		notes = append(notes, fmt.Sprintf("Skipping %s, which is outside of the corpus. To use its links and navigation, run atelier in its folder", w.DisplayPath("../"+file)))
+	}
 	for _, folder := range s.corpus.SkippedFolders() {
 		notes = append(notes, fmt.Sprintf("Skipping %s, because its name starts with _ or a dot", w.DisplayPath(folder)))
 	}
@@ -189,4 +194,21 @@ func nextStep(cfg *config.Config) string {
 		return "To create a configuration and a baseline, run atelier adopt"
 	}
 	return "To write down your own principles, run atelier init"
+}
+
+// generatorAbove returns the name of a file next to the root, such as mkdocs.yml, that probably
+// publishes it, or "". It looks only at names, and only inside the repository.
+func (s *Snapshot) generatorAbove() string {
+	top, prefix := RepositoryOf(s.workspace.dir)
+	if prefix == "" || len(s.corpus.Generators()) > 0 || s.corpus.Config.Origins["links"] != "" {
+		return ""
+	}
+	above, folder := filepath.Split(filepath.Join(top, prefix))
+	entries, _ := os.ReadDir(above) // without them, there is no note
+	for _, entry := range entries {
+		if corpus.PublishesFolder(entry.Name(), folder) {
+			return entry.Name()
+		}
+	}
+	return ""
 }
