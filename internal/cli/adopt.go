@@ -74,7 +74,7 @@ func (o *adoptOptions) run(ctx context.Context, _ []string) error {
 	if err != nil {
 		return err
 	}
-	if err := o.apply(s.Workspace(), "wrote", append(files, baseline.Change)); err != nil {
+	if err := o.apply(s.Workspace(), append(files, baseline.Change)); err != nil {
 		return err
 	}
 	o.firstSteps(s.Corpus(), len(found.Diagnostics) > 0)

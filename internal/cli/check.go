@@ -131,7 +131,11 @@ func (o *checkOptions) checkOrFix(ctx context.Context, s *workspace.Snapshot) (*
 	if o.dryRun {
 		return findings, o.printDiff(w.PrefixFrom(""), changes...)
 	}
-	return findings, o.apply(w, "fixed", changes)
+	applied, err := w.Apply(changes)
+	for _, c := range applied {
+		o.note("fixed %s", c.Path) // as in the findings
+	}
+	return findings, err
 }
 
 // validate returns an error if flags contradict each other.

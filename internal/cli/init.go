@@ -95,7 +95,7 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 		return o.printDiff(w.PrefixFrom(""), source.MergeChanges(append(files, rows...)...)...)
 	}
 	// The rows come last, so that an interrupted run leaves only drafts, which the next run recognizes.
-	if err := o.apply(w, "wrote", files); err != nil {
+	if err := o.apply(w, files); err != nil {
 		return err
 	}
 	if _, err := w.Apply(rows); err != nil {
@@ -181,5 +181,5 @@ func (o *initOptions) createFile(dir string, file source.Change) error {
 	if o.dryRun {
 		return o.printDiff(w.PrefixFrom(""), files...)
 	}
-	return o.apply(w, "wrote", files)
+	return o.apply(w, files)
 }

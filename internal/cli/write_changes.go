@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"atelier/internal/base/textdiff"
@@ -9,11 +10,11 @@ import (
 	"atelier/internal/workspace"
 )
 
-// apply writes changes, and names each file after a verb such as "wrote".
-func (a *app) apply(w *workspace.Workspace, verb string, changes []source.Change) error {
+// apply writes changes, and names each file by its path from the current folder.
+func (a *app) apply(w *workspace.Workspace, changes []source.Change) error {
 	applied, err := w.Apply(changes)
 	for _, c := range applied {
-		a.note("%s %s", verb, c.Path)
+		a.note("wrote %s", filepath.ToSlash(w.DisplayPath(c.Path)))
 	}
 	return err
 }
