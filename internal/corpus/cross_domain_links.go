@@ -17,7 +17,9 @@ type Crossing struct {
 
 // Crossings returns the references to other domain folders, sorted by offset. It leaves out
 // generated blocks and references to the core document. A reference link counts at its definition.
-func (d *Document) Crossings() []Crossing {
+func (d *Document) Crossings() []Crossing { return d.crossings }
+
+func (d *Document) findCrossings() []Crossing {
 	c, from := d.corpus, d.corpus.FolderOf(d.Summary)
 	if from == "" {
 		return nil

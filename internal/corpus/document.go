@@ -79,6 +79,7 @@ type Document struct {
 	// Phases are the P-numbers that mean a phase of the roadmap.
 	Phases []*parse.Mention
 
+	crossings []Crossing
 	byMention []*Reference // indexed like Mentions
 	byLink    map[*parse.Link]*Reference
 }

@@ -85,6 +85,7 @@ func (d *Document) resolve() {
 	r.document()
 	r.c.markGitIgnored(r.dangling)
 	r.suggestPaths()
+	d.crossings = d.findCrossings()
 	if d.digest.Load() == nil {
 		d.digest.CompareAndSwap(nil, newDigest(d))
 	}
