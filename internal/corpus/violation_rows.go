@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
 )
 
@@ -12,7 +13,7 @@ func mentionsOf(cell *parse.Block, kind parse.MentionKind) []*parse.Mention {
 	if cell == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(cell.Mentions), func(m *parse.Mention) bool { return m.Kind != kind })
+	return xslices.Filter(cell.Mentions, func(m *parse.Mention) bool { return m.Kind == kind })
 }
 
 // readViolations reads a document's violation tables. Its references must be resolved first.
@@ -87,9 +88,9 @@ func (v *ViolationRow) addAntiPatterns(d *Document, cell *parse.Block) {
 	}
 }
 
-// Breaches returns the principles that the violation breaks, which may be in other domains.
+// Breaches returns the principles that the violation breaks, which may be in other domains. Don't change the lists.
 func (v *Violation) Breaches() (primary, secondary []*Principle) {
-	return slices.Clone(v.breaches[:v.primary]), slices.Clone(v.breaches[v.primary:])
+	return slices.Clip(v.breaches[:v.primary]), slices.Clip(v.breaches[v.primary:])
 }
 
 // principlesOf returns the principles that mentions refer to, each once.

@@ -72,14 +72,16 @@ func (a *Anchors) add(id string, at source.Span) bool {
 		return false
 	}
 	a.taken[id] = 0
-	a.sorted = append(a.sorted, int32(len(a.ids)))
 	a.ids, a.places = append(a.ids, id), append(a.places, at)
 	return true
 }
 
 // finish makes the ids ready for searching.
 func (a *Anchors) finish() {
-	a.taken = nil
+	a.taken, a.sorted = nil, make([]int32, len(a.ids))
+	for i := range a.sorted {
+		a.sorted[i] = int32(i)
+	}
 	slices.SortFunc(a.sorted, func(i, j int32) int { return a.compare(i, a.ids[j]) })
 }
 

@@ -65,6 +65,7 @@ func (c *collector) cells(r *Row, node ast.Node, ctx context) {
 		ctx.row = -1
 	}
 	written := SplitRow(c.doc.File.Slice(r.Text))
+	r.Cells = make([]*Block, 0, node.ChildCount())
 	for cell := node.FirstChild(); cell != nil; cell = cell.NextSibling() {
 		span := linesSpan(cell)
 		if cell.Lines().Len() == 0 {

@@ -127,7 +127,7 @@ func withoutRemarks(prose *parse.Prose) []byte {
 		}
 	}
 	for _, dash := range []string{" — ", " – ", " - "} {
-		if at := strings.Index(string(text), dash); at >= 0 {
+		if at := bytes.Index(text, []byte(dash)); at >= 0 {
 			blankOut(text[at:])
 		}
 	}

@@ -94,6 +94,7 @@ func reportTitles(p *check.Pass, d *corpus.Document, kind corpus.ReferenceKind) 
 // readTitles compares the citations of one kind in a document with the headings that they cite.
 func readTitles(p *check.Pass, d *corpus.Document, kind corpus.ReferenceKind, given map[*parse.Mention]*corpus.CitedTitle) []*titleFacts {
 	var all []*titleFacts
+	principles := check.Shared(p, readPrincipleTitles)
 	sets, byDefinition := map[*source.File]*titleChecker{}, map[*parse.Definition]*titleFacts{}
 	for _, ref := range d.References {
 		if ref.Kind != kind || (ref.Principle == nil && ref.Core == nil) || !ref.IsCitation() || skipHeader(ref) {
@@ -101,7 +102,7 @@ func readTitles(p *check.Pass, d *corpus.Document, kind corpus.ReferenceKind, gi
 		}
 		file, def := citedDefinition(ref)
 		if sets[file] == nil {
-			sets[file] = &titleChecker{definitionSet: definitionsAround(p.Corpus, ref), given: given, principles: check.Shared(p, readPrincipleTitles)}
+			sets[file] = &titleChecker{definitionSet: definitionsAround(p.Corpus, ref), given: given, principles: principles}
 		}
 		set := sets[file]
 		facts := byDefinition[def]

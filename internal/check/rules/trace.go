@@ -93,7 +93,7 @@ func wrongCounts(p *check.Pass, d *corpus.Document) {
 	n := len(d.Domain.Principles)
 	for _, b := range d.Blocks {
 		between := n == 0 || (d.Domain.Principles[0].Heading.Span.Start <= b.Span.Start && b.Span.Start < d.Domain.Principles[n-1].Statement.End)
-		if text := b.Prose.Text; between || (!strings.Contains(text, " principles") && !strings.Contains(text, " P-rules")) {
+		if text := b.Prose.Text; between || (!strings.Contains(text, "principles") && !strings.Contains(text, "P-rules")) {
 			continue
 		}
 		for _, at := range countClaim.FindAllStringSubmatchIndex(b.Prose.Text, maxPlaces) {
