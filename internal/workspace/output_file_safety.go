@@ -56,7 +56,7 @@ func writeOutput(name string, write func(io.Writer) error, replace func(folder *
 	info, err := os.Lstat(name)
 	if err == nil && !info.IsDir() && !info.Mode().IsRegular() {
 		mode := os.O_TRUNC
-		if strings.HasPrefix(name, "/dev/") || strings.HasPrefix(name, "/proc/") {
+		if strings.HasPrefix(name, "/dev/std") || strings.HasPrefix(name, "/dev/fd/") || strings.HasPrefix(name, "/proc/") {
 			mode = os.O_APPEND // the shell has opened it, and may have done so with >>
 		}
 		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|mode, 0o644)
@@ -145,8 +145,8 @@ func (s *Snapshot) CheckNotCorpusFile(name string) error {
 // refuseToOverwrite returns an error if an output is an existing file among the inputs.
 func refuseToOverwrite(output string, inputs ...string) error {
 	target, err := os.Stat(output)
-	if err != nil {
-		return nil // a new file
+	if err != nil || !target.Mode().IsRegular() {
+		return nil // a new file, or one like /dev/null
 	}
 	for _, input := range inputs {
 		if info, err := os.Stat(input); err == nil && os.SameFile(info, target) {
