@@ -53,7 +53,7 @@ func limitMemory(struct{}) {
 var heapTouched atomic.Bool
 
 // preTouchHeap gets the memory for checking a text from the operating system in advance, like the option
-// AlwaysPreTouch of Java. Page faults take half as long in one loop as they do in the middle of parsing.
+// AlwaysPreTouch of Java. Page faults take much less time in one loop than in the middle of parsing.
 func preTouchHeap(textSize int64) {
 	const (
 		allocatedPerByte = 18      // a bit less than a check needs, so that no page is wasted
