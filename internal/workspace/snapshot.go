@@ -204,7 +204,7 @@ func (s *Snapshot) generatorAbove() string {
 		return ""
 	}
 	above, folder := filepath.Split(filepath.Join(top, prefix))
-	entries, _ := os.ReadDir(above) // without them, there is no note
+	entries, _ := os.ReadDir(above) // an unreadable folder only means that the note is left out
 	for _, entry := range entries {
 		if corpus.PublishesFolder(entry.Name(), folder) {
 			return entry.Name()

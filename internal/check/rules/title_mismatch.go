@@ -35,7 +35,7 @@ func readPrincipleTitles(c *corpus.Corpus) principleTitles {
 	return out
 }
 
-// after returns the longest of the titles that follows a number, or nil if it is no longer than claim, which may be nil.
+// after returns the longest of the titles that follows a number, or nil. If there is a claim, the title must be longer.
 func (t principleTitles) after(m *parse.Mention, claim *corpus.CitedTitle) *corpus.CitedTitle {
 	shortest, longest := 1, t.longest[corpus.FirstWordAfter(m)]
 	if claim != nil {
