@@ -79,7 +79,9 @@ func (h *Highlighter) cached(b block) func() template.HTML {
 		result = sync.OnceValue(func() template.HTML { return h.withinLimits(b, b.color) })
 	}
 	if h.recent == nil || h.recentBytes > generationBytes {
-		h.older, h.recent, h.recentBytes = h.recent, map[block]func() template.HTML{}, 0
+		h.older = h.recent
+		h.recent = map[block]func() template.HTML{}
+		h.recentBytes = 0
 	}
 	h.recent[b] = result
 	h.recentBytes += len(b.code) + entryBytes

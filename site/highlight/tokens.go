@@ -54,7 +54,9 @@ func colorTokens(ctx context.Context, lexer chroma.Lexer, code string) (result t
 	}
 	const maxTokensPerByte = 16 // tokens can be empty
 	var w markup.Writer
-	start, end, class := 0, 0, "" // the tokens that aren't written yet
+	start := 0
+	end := 0
+	class := "" // the tokens that aren't written yet
 	for count := 0; end < len(code); count++ {
 		token := next()
 		text := token.Value[:min(len(token.Value), len(code)-end)]
@@ -64,7 +66,8 @@ func colorTokens(ctx context.Context, lexer chroma.Lexer, code string) (result t
 		}
 		if own := classOf(token.Type); own != class && text != "" {
 			writeSpan(&w, class, code[start:end])
-			start, class = end, own
+			start = end
+			class = own
 		}
 		end += len(text)
 	}

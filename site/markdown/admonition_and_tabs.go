@@ -39,9 +39,11 @@ func alertClass(name string) markup.Attribute {
 func capitalize(name string) string { return strings.ToUpper(name[:1]) + name[1:] }
 
 func (r *renderer) admonition(n *parse.Container) {
-	tag, titleTag := "div", "b"
+	tag := "div"
+	titleTag := "b"
 	if n.Collapsible {
-		tag, titleTag = "details", "summary"
+		tag = "details"
+		titleTag = "summary"
 	}
 	r.out.Start(tag, alertClass(n.Name), markup.Bool("open", n.Collapsible && (n.Open || r.openDetails)))
 	switch {

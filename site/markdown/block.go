@@ -119,7 +119,8 @@ func (r *renderer) heading(n *ast.Heading) {
 		return // an empty heading
 	}
 	start := n.Lines().At(0).Start
-	tag, sec := r.headingTag(r.levels[start]), r.sections[start]
+	tag := r.headingTag(r.levels[start])
+	sec := r.sections[start]
 	if sec == nil || !r.ownPage {
 		r.out.Start(tag)
 		r.headingText(n, sec)

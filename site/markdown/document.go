@@ -68,7 +68,8 @@ func NewDocument(d *parse.Document, tree ast.Node, defaultTitle string) *Documen
 			} else if inQuote(h) {
 				quoted = pushLevel(quoted, h.Level)
 			} else {
-				above, quoted = pushLevel(above, h.Level), nil
+				above = pushLevel(above, h.Level)
+				quoted = nil
 			}
 			out.levels[h.Lines().At(0).Start] = len(above) + len(quoted)
 		}

@@ -78,9 +78,11 @@ func (r *renderer) inline(n ast.Node) {
 
 // textNode writes text and links its references. A link can continue in the next text node after a line break.
 func (r *renderer) textNode(n *ast.Text) {
-	start, stop := n.Segment.Start, n.Segment.Stop
+	start := n.Segment.Start
+	stop := n.Segment.Stop
 	if r.clip.Len() > 0 {
-		start, stop = max(start, r.clip.Start), min(stop, r.clip.End)
+		start = max(start, r.clip.Start)
+		stop = min(stop, r.clip.End)
 	}
 	r.textRange(start, stop)
 	if _, ok := n.NextSibling().(*ast.Text); !ok {
@@ -186,7 +188,8 @@ func curlQuotes(text, before, after string) string {
 			afterWord := isWord(last) || strings.ContainsRune(".,;:!?)…", last)
 			beforeWord := !unicode.IsSpace(next) && !strings.ContainsRune(".,;:!?)", next) && next != utf8.RuneError
 			opens := beforeWord && !afterWord
-			if r = marks[1]; opens {
+			r = marks[1]
+			if opens {
 				r = marks[0]
 			}
 		}
@@ -198,7 +201,8 @@ func curlQuotes(text, before, after string) string {
 
 func (r *renderer) codeSpan(n *ast.CodeSpan) {
 	var b strings.Builder
-	start, stop := -1, -1
+	start := -1
+	stop := -1
 	for c := n.FirstChild(); c != nil; c = c.NextSibling() {
 		t, ok := c.(*ast.Text)
 		if !ok {

@@ -58,7 +58,8 @@ type Target struct {
 
 // element returns the tag and the attributes for a link to the target.
 func (t Target) element(title string) (string, []markup.Attribute) {
-	href, tooltip := markup.Attr("href", t.URL), markup.Attr("title", title)
+	href := markup.Attr("href", t.URL)
+	tooltip := markup.Attr("title", title)
 	switch {
 	case t.URL == "":
 		return "span", []markup.Attribute{markup.Class(t.Class)}

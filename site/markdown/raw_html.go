@@ -102,7 +102,8 @@ func (r *renderer) newElement(t *parse.RawHTML) (e element, attributes []markup.
 	case "h1", "h2", "h3", "h4", "h5", "h6":
 		e.name = r.headingTag(int(t.Tag[1] - '0'))
 	case "center":
-		e.name, attributes = "div", append(attributes, markup.Class("center"))
+		e.name = "div"
+		attributes = append(attributes, markup.Class("center"))
 	case "details":
 		_, open := t.Attributes["open"]
 		attributes = append(attributes, markup.Bool("open", open || r.openDetails))
@@ -129,7 +130,8 @@ func (r *renderer) htmlImage(t *parse.RawHTML) {
 	attributes := []markup.Attribute{
 		markup.Attr("title", t.Attributes["title"]), markup.Attr("width", numeric(t.Attributes["width"])), markup.Attr("height", numeric(t.Attributes["height"])),
 	}
-	light, dark := r.localURL(cmp.Or(t.Light, t.Link)), r.localURL(cmp.Or(t.Dark, t.Link))
+	light := r.localURL(cmp.Or(t.Light, t.Link))
+	dark := r.localURL(cmp.Or(t.Dark, t.Link))
 	if light != dark && light != "" && dark != "" {
 		r.picture(Target{URL: light + "#gh-light-mode-only"}, alt, attributes...)
 		r.picture(Target{URL: dark + "#gh-dark-mode-only"}, alt, attributes...)

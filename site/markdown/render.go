@@ -107,7 +107,8 @@ func inlineSpan(n ast.Node) (source.Span, bool) {
 			continue
 		}
 		if !found {
-			out, found = span, true
+			out = span
+			found = true
 		}
 		out.Start, out.End = min(out.Start, span.Start), max(out.End, span.End)
 	}

@@ -204,7 +204,8 @@ func folderContents(documents []*corpus.Document) map[string][]string {
 	for _, d := range documents {
 		for name := d.Path; name != "."; name = path.Dir(name) {
 			folder := path.Dir(name)
-			if contents[folder] = append(contents[folder], name); len(contents[folder]) > 1 {
+			contents[folder] = append(contents[folder], name)
+			if len(contents[folder]) > 1 {
 				break // the folders above are already listed
 			}
 		}

@@ -97,7 +97,8 @@ func SiteName(c *corpus.Corpus) string {
 	}
 	m := slices.MinFunc(matches, func(a, b []string) int { return len(a[1]) - len(b[1]) })
 	isYAML := strings.HasSuffix(g.File, ".yml") || strings.HasSuffix(g.File, ".yaml")
-	isNested, isExpression := isYAML && m[1] != "", !isYAML && m[4] != ""
+	isNested := isYAML && m[1] != ""
+	isExpression := !isYAML && m[4] != ""
 	if isNested || isExpression {
 		return ""
 	}

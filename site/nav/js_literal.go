@@ -76,7 +76,8 @@ func (s *scanner) container(depth int) (v literal) {
 		key := ""
 		if isObject {
 			key = s.text()
-			if s.skipExpression(); s.token != ":" {
+			s.skipExpression()
+			if s.token != ":" {
 				continue
 			}
 			s.next()

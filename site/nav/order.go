@@ -29,7 +29,8 @@ func (b *builder) sortedContents(folder string) []string {
 		name     string
 	}
 	names := xslices.Filter(b.contents[folder], func(name string) bool { return !b.listed[name] })
-	keys, mentions := map[string]sortKey{}, b.indexOrder(folder)
+	keys := map[string]sortKey{}
+	mentions := b.indexOrder(folder)
 	for _, name := range names {
 		base := path.Base(source.TrimMarkdownExt(name))
 		key := sortKey{b.position(name), cmp.Or(mentions[base].place, math.MaxInt), naturalKey(base)}
@@ -39,7 +40,8 @@ func (b *builder) sortedContents(folder string) []string {
 		keys[name] = key
 	}
 	slices.SortStableFunc(names, func(first, second string) int {
-		x, y := keys[first], keys[second]
+		x := keys[first]
+		y := keys[second]
 		return cmp.Or(cmp.Compare(x.position, y.position), cmp.Compare(x.mention, y.mention), cmp.Compare(x.name, y.name))
 	})
 	return names

@@ -144,10 +144,12 @@ func (b *builder) placeList(folder string) []*Node {
 
 func (b *builder) placeEntries(l *List, entries []config.NavEntry) (nodes []*Node) {
 	for _, e := range entries {
-		n, name := &Node{Label: e.Title}, l.Path(e)
+		n := &Node{Label: e.Title}
+		name := l.Path(e)
 		switch {
 		case isWebURL(e.Target):
-			n.Label, n.URL = cmp.Or(e.Title, e.Target), e.Target
+			n.Label = cmp.Or(e.Title, e.Target)
+			n.URL = e.Target
 		case isWildcard(e) && e.Title == "":
 			nodes = append(append(nodes, b.placeList(name)...), b.placeRest(name)...)
 		case b.contents[name] != nil:

@@ -33,10 +33,12 @@ func newStage(dir string) (*stage, error) {
 	var err error
 	for range attempts {
 		s := &stage{path: stagePrefix(dir) + fmt.Sprintf("%016x", rand.Uint64())}
-		if err = os.Mkdir(s.path, 0o755); err != nil {
+		err = os.Mkdir(s.path, 0o755)
+		if err != nil {
 			return nil, err
 		}
-		if s.lock, err = safefs.TryLockDir(s.path); err == nil || errors.Is(err, safefs.ErrLocksUnsupported) {
+		s.lock, err = safefs.TryLockDir(s.path)
+		if err == nil || errors.Is(err, safefs.ErrLocksUnsupported) {
 			return s, nil
 		}
 	}

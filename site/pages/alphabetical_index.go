@@ -28,7 +28,8 @@ type indexEntry struct {
 
 // indexPage returns a page of the index, counted from 0.
 func (s *builder) indexPage(number int) view {
-	pages, entries := s.index.Alphabet, s.alphabet()
+	pages := s.index.Alphabet
+	entries := s.alphabet()
 	url := pages[number]
 	v := &indexPage{frame: s.frame(url, "index", "Index from A to Z", "")}
 	v.Lead = "Every document by name."
@@ -39,7 +40,8 @@ func (s *builder) indexPage(number int) view {
 		v.Lead = "Every principle, document, and register entry by name."
 	}
 	for i, e := range entries {
-		name, on := initial(e.key), i*len(pages)/len(entries)
+		name := initial(e.key)
+		on := i * len(pages) / len(entries)
 		if i == 0 || initial(entries[i-1].key) != name {
 			v.Initials = append(v.Initials, row{Text: name, URL: routes.Relative(url, pages[on], "A-"+name)})
 		}
@@ -90,19 +92,23 @@ func (s *builder) indexEntries() []indexEntry {
 func compareNumbered(a, b string) int {
 	const digits = "0123456789"
 	for a != "" && b != "" {
-		numberA, numberB := a[:len(a)-len(strings.TrimLeft(a, digits))], b[:len(b)-len(strings.TrimLeft(b, digits))]
+		numberA := a[:len(a)-len(strings.TrimLeft(a, digits))]
+		numberB := b[:len(b)-len(strings.TrimLeft(b, digits))]
 		if numberA == "" || numberB == "" {
 			if a[0] != b[0] {
 				return cmp.Compare(a[0], b[0])
 			}
-			a, b = a[1:], b[1:]
+			a = a[1:]
+			b = b[1:]
 			continue
 		}
-		sizeA, sizeB := strings.TrimLeft(numberA, "0"), strings.TrimLeft(numberB, "0")
+		sizeA := strings.TrimLeft(numberA, "0")
+		sizeB := strings.TrimLeft(numberB, "0")
 		if c := cmp.Or(cmp.Compare(len(sizeA), len(sizeB)), cmp.Compare(sizeA, sizeB), cmp.Compare(numberA, numberB)); c != 0 {
 			return c
 		}
-		a, b = a[len(numberA):], b[len(numberB):]
+		a = a[len(numberA):]
+		b = b[len(numberB):]
 	}
 	return cmp.Compare(len(a), len(b))
 }

@@ -29,7 +29,8 @@ func (s *builder) core(core *corpus.Core) view {
 	v := &corePage{frame: s.frame(url, "core-principle", core.Title, inMatrix)}
 	v.Title = core.ID() + " " + catalog.Brief(core.Title)
 	v.Description = plaintext.Shorten(core.Lead().Text, 160)
-	v.Twin, v.Findings = routes.Relative(url, routes.MarkdownURL(url), ""), s.findingsOf(core.Document, core.Definition, nil)
+	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
+	v.Findings = s.findingsOf(core.Document, core.Definition, nil)
 	v.Crumbs = []row{{Text: "Core", URL: s.documentLink(url, core.Document)}, {Text: core.ID()}}
 	v.Side = s.coreSide(url)
 	statement := core.Statement

@@ -47,7 +47,8 @@ func (s *builder) document(d *corpus.Document) view {
 	url := s.DocumentURL(d)
 	v := &documentPage{frame: s.frame(url, "document", s.nameOf(d), s.sectionOfSite(d))}
 	v.Kind = string(d.Kind)
-	v.Heading, v.Contents = s.headingOf(d, url), s.contents(d)
+	v.Heading = s.headingOf(d, url)
+	v.Contents = s.contents(d)
 	switch {
 	case d.InFormatDomain():
 		s.inDomain(v, d, url)
@@ -56,7 +57,8 @@ func (s *builder) document(d *corpus.Document) view {
 	default:
 		s.navigate(v.frame, d, url)
 	}
-	v.Description, v.Twin = catalog.Describe(d), routes.Relative(url, routes.MarkdownURL(url), "")
+	v.Description = catalog.Describe(d)
+	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
 	v.Findings = s.findingsWithin(d, source.Span{End: len(d.File.Text)}, "")
 	v.ID, v.CustomID = s.renderable(d).TitleIDs()
 	introduction, sections := s.articleParts(d, url)
@@ -64,9 +66,11 @@ func (s *builder) document(d *corpus.Document) view {
 		s.asSectionPage(v, node, introduction+sections)
 	}
 	if v.Overview != nil || v.RowFilter != nil {
-		v.Introduction, introduction = v.hold(introduction), ""
+		v.Introduction = v.hold(introduction)
+		introduction = ""
 	}
-	v.Text, v.Origin = v.hold(introduction+sections), s.originOf(d)
+	v.Text = v.hold(introduction + sections)
+	v.Origin = s.originOf(d)
 	v.LinkedFrom = s.linkedFrom(d, url)
 	v.Rules = s.rulesLink(d, url)
 	if d.Visibility() == corpus.Unlisted {
@@ -167,7 +171,8 @@ func (s *builder) header(v *documentPage, d *corpus.Document, url string) {
 		return out
 	}
 	v.Derivation = s.part(d, d.Header.Span, url)
-	v.Applies, v.Also = rules(d.Header.Primary), rules(d.Header.Also)
+	v.Applies = rules(d.Header.Primary)
+	v.Also = rules(d.Header.Also)
 	for _, l := range d.Header.CrossLinks {
 		if ref := d.Reference(l.Mention); ref != nil && ref.Target != nil {
 			v.See = append(v.See, row{Text: s.nameOf(ref.Target), URL: routes.Relative(url, s.DocumentURL(ref.Target), ref.Anchor), Reason: l.Purpose})

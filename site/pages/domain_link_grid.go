@@ -28,7 +28,8 @@ func (d direction) Label() string { return [...]string{"", "acknowledged back-li
 func (d direction) Class() string { return [...]string{"allowed", "acknowledged", "back"}[d] }
 
 func (s *plan) directionOf(from, to *corpus.Document) direction {
-	source, target := from.AgeRow(), to.AgeRow()
+	source := from.AgeRow()
+	target := to.AgeRow()
 	switch {
 	case source == nil || target == nil || target.Place <= source.Place:
 		return allowedLink
@@ -135,7 +136,8 @@ func (s *builder) domainLinksPage(from routes.DomainRange) view {
 	total := 0
 	for i, pairs := range s.linksByColumn(from) {
 		column := s.index.DomainLinks[i]
-		id, title := s.columnID(column), rangeTitle(column)
+		id := s.columnID(column)
+		title := rangeTitle(column)
 		slices.SortStableFunc(pairs, func(a, b *documentPair) int { return cmp.Compare(b.direction, a.direction) })
 		for _, pair := range pairs {
 			v.Groups.add(id, title, s.pairHTML(pair, from.URL))

@@ -28,7 +28,8 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 	}
 	for _, p := range d.Principles {
 		r := principleRow(url, p, fmt.Sprint(p.Number))
-		r.Below, r.Strip = catalog.Brief(p.Lead().Text), s.strip(p)
+		r.Below = catalog.Brief(p.Lead().Text)
+		r.Strip = s.strip(p)
 		out.Principles = append(out.Principles, r)
 	}
 	return out

@@ -111,7 +111,8 @@ func (s *builder) home() view {
 
 // homeText puts the index or README on the home page, and uses its title as the headline.
 func (s *builder) homeText(p *homePage, d *corpus.Document) {
-	p.Headline, p.Description = cmp.Or(catalog.Brief(d.Title), s.Title), catalog.Describe(d)
+	p.Headline = cmp.Or(catalog.Brief(d.Title), s.Title)
+	p.Description = catalog.Describe(d)
 	p.Title = p.Headline
 	p.ID, p.CustomID = s.renderable(d).TitleIDs()
 	title, untitled := markdown.TitleSection(d.Document, s.DocumentTitle(d))
@@ -318,7 +319,8 @@ func (s *builder) homeQuestions(url string) []row {
 				continue
 			}
 			for _, r := range t.Rows {
-				question, reviews := r.Cell("first question"), r.Cell("reviews")
+				question := r.Cell("first question")
+				reviews := r.Cell("reviews")
 				if question == nil || question.Span.Len() == 0 || reviews == nil || len(out) == 4 {
 					continue
 				}
@@ -352,9 +354,11 @@ func (s *builder) recentlyChanged(url string, most int) []changed {
 	var out []changed
 	for _, d := range documents[:min(len(documents), most)] {
 		at := s.Changes[d.Path].Time.UTC()
-		text, in := s.NameIn(d), catalog.DomainTitle(d.Domain)
+		text := s.NameIn(d)
+		in := catalog.DomainTitle(d.Domain)
 		if d == d.Domain.First {
-			text, in = in, "Overview"
+			text = in
+			in = "Overview"
 		}
 		out = append(out, changed{row{Text: text, URL: s.documentLink(url, d), Below: in}, at.Format("2006-01-02"), at.Format("2 Jan")})
 	}

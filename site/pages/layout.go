@@ -207,7 +207,10 @@ func (s *builder) shell(key shellKey) *shell {
 	out.HasPrinciples = s.Corpus.HasDomains()
 	out.Branding = s.branding(key.Root)
 	part := func(name string) template.HTML { return s.execute(name, out) }
-	out.Assets, out.Header, out.Footer, out.Dialogs = part("assets"), part("header"), part("footer"), part("dialogs")
+	out.Assets = part("assets")
+	out.Header = part("header")
+	out.Footer = part("footer")
+	out.Dialogs = part("dialogs")
 	s.shells.Store(key, out)
 	return out
 }

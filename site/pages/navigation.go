@@ -26,7 +26,8 @@ func (s *builder) navigate(f *frame, d *corpus.Document, url string) {
 	if node == nil {
 		return
 	}
-	f.Previous, f.Next = s.nodeLink(node.Previous, url), s.nodeLink(node.Next, url)
+	f.Previous = s.nodeLink(node.Previous, url)
+	f.Next = s.nodeLink(node.Next, url)
 	f.Crumbs = []row{{Text: s.nodeLabel(node)}}
 	for n := node.Parent; n != nil && n != tree.Root; n = n.Parent {
 		f.Crumbs = append(f.Crumbs, s.nodeLink(n, url))
@@ -168,7 +169,8 @@ func (v *treeView) writeNode(w *markup.Writer, n *nav.Node, contents []row) {
 	link.Current = n == v.current
 	collapsible := len(n.Children) > 0 && v.included[n]
 	if len(n.Children) > 0 && !collapsible {
-		link.URL, link.Class = v.nodeLink(n.First(), v.url).URL, "section"
+		link.URL = v.nodeLink(n.First(), v.url).URL
+		link.Class = "section"
 	}
 	if link.URL != "" {
 		link.writeLink(w)

@@ -45,7 +45,8 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Crumbs = []row{{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d)}, {Text: p.ID()}}
 	v.Side = s.domainSide(d, url, false)
 	v.Side.Rules = sideRules(d, url, index)
-	v.Twin, v.Print = routes.Relative(url, routes.MarkdownURL(url), ""), routes.Relative(url, routes.PrintPage(d), "")
+	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
+	v.Print = routes.Relative(url, routes.PrintPage(d), "")
 	v.Checklist = s.checklistLink(url, d)
 	v.Findings = s.findingsOf(p.Document, p.Definition, p.Trace)
 	if p.Trace != nil {
@@ -55,7 +56,8 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Text = v.hold(s.statement(p, url))
 	v.Keeps = s.applyingSections(p, url)
 	v.Breaks = s.violationsByDocument(p, url)
-	v.Depends, v.BuildsOn = s.dependents(p, url), s.buildsOn(p, url)
+	v.Depends = s.dependents(p, url)
+	v.BuildsOn = s.buildsOn(p, url)
 	v.Contents = contentsOf(v)
 	if d.Selected() {
 		s.asSelectedRule(v, p)
@@ -87,7 +89,8 @@ func contentsOf(v *principlePage) []row {
 // statement renders the text of a principle. It omits a "Why" paragraph that only repeats the
 // list of reasons.
 func (s *builder) statement(p *corpus.Principle, url string) template.HTML {
-	d, span := p.Document, p.Statement
+	d := p.Document
+	span := p.Statement
 	numbers := p.CoreNumbers()
 	hasAllReasons := len(numbers) > 0 && !slices.ContainsFunc(numbers, func(n int) bool { return p.Reason(n) == "" })
 	if !hasAllReasons {
@@ -96,7 +99,8 @@ func (s *builder) statement(p *corpus.Principle, url string) template.HTML {
 	for _, b := range d.Blocks {
 		listsReasons := strings.HasPrefix(b.Prose.Text, "Why: This derives from ") && strings.HasSuffix(b.Prose.Text, ").")
 		if listsReasons && span.Contains(b.Span.Start) {
-			before, after := source.Span{Start: span.Start, End: b.Span.Start}, source.Span{Start: b.Span.End, End: span.End}
+			before := source.Span{Start: span.Start, End: b.Span.Start}
+			after := source.Span{Start: b.Span.End, End: span.End}
 			return s.part(d, before, url) + s.part(d, after, url)
 		}
 	}

@@ -22,11 +22,13 @@ type printed struct {
 
 // printDomain returns the print version of a domain.
 func (s *builder) printDomain(d *corpus.Domain) view {
-	url, title := routes.PrintPage(d), catalog.DomainTitle(d)
+	url := routes.PrintPage(d)
+	title := catalog.DomainTitle(d)
 	v := &printedPage{frame: s.frame(url, "print", title, inDomains)}
 	v.Side = s.domainSide(d, url, false)
 	v.Lead = count(len(d.Documents), "document") + " on one page."
-	v.Title, v.Description = title+" (print version)", title+" on one page for printing."
+	v.Title = title + " (print version)"
+	v.Description = title + " on one page for printing."
 	for i, doc := range d.Documents {
 		placed := s.place(doc, url)
 		placed.forPrint = true

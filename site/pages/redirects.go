@@ -64,7 +64,8 @@ func (s *builder) formerPages() []Page {
 }
 
 func (s *builder) retiredPage(old routes.FormerPage, w io.Writer) error {
-	name, current := old.Retired.Former, routes.HomePage
+	name := old.Retired.Former
+	current := routes.HomePage
 	if d := s.Corpus.DomainByName(name.Domain); d != nil {
 		current = s.domainURL(d)
 	}

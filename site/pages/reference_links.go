@@ -109,21 +109,27 @@ func (s *builder) withTitle(span source.Span, m *parse.Mention, claim *corpus.Ci
 func (p *placement) reference(t *referenceTarget) *markdown.Reference {
 	m := &markdown.Reference{Span: t.Span}
 	if t.standard != nil {
-		m.URL, m.Class, m.Tooltip = t.standard.URL, "standard", t.standard.Title
+		m.URL = t.standard.URL
+		m.Class = "standard"
+		m.Tooltip = t.standard.Title
 		return m
 	}
 	ref := t.ref
 	if t.page != "" {
-		m.URL, m.Class, m.Tooltip = routes.Relative(p.url, t.page, t.fragment), "ref", "all references"
+		m.URL = routes.Relative(p.url, t.page, t.fragment)
+		m.Class = "ref"
+		m.Tooltip = "all references"
 		return m
 	}
 	if page, fragment, ok := p.s.target(ref); ok {
 		if page == p.url && fragment == "" && !p.ownPage {
-			m.Class, m.Label = "here", t.label // quoted text that refers to the current page
+			m.Class = "here"
+			m.Label = t.label // quoted text that refers to the current page
 			return m
 		}
 		m.URL = routes.Relative(p.url, page, fragment)
-		m.Class, m.Label = "ref", t.label
+		m.Class = "ref"
+		m.Label = t.label
 		switch {
 		case p.forPrint:
 		case ref.Principle != nil:
@@ -144,14 +150,17 @@ func (p *placement) reference(t *referenceTarget) *markdown.Reference {
 		if ref.OmittedURL == "" {
 			return nil
 		}
-		m.URL, m.Class = ref.OmittedURL, "ref"
+		m.URL = ref.OmittedURL
+		m.Class = "ref"
 	case corpus.Planned:
-		m.Class, m.Tooltip = "planned", "planned: "+ref.Path
+		m.Class = "planned"
+		m.Tooltip = "planned: " + ref.Path
 	case corpus.Dangling:
 		if ref.Bare || p.s.Corpus.Config.Ignored("link/dangling", p.doc.Path) {
 			return nil
 		}
-		m.Class, m.Tooltip = "dangling", "not found: "+ref.Text
+		m.Class = "dangling"
+		m.Tooltip = "not found: " + ref.Text
 	default:
 		return nil
 	}

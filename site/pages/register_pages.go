@@ -27,9 +27,11 @@ func (s *builder) uses(uses []*corpus.Use, url string) []row {
 	var out []row
 	seen := map[string]bool{}
 	for _, use := range uses {
-		text, anchor := s.nameOf(use.From), ""
+		text := s.nameOf(use.From)
+		anchor := ""
 		if sec := sectionOf(use); sec != nil {
-			text, anchor = text+": "+catalog.Brief(sec.Title), s.HeadingAnchor(use.From, sec)
+			text = text + ": " + catalog.Brief(sec.Title)
+			anchor = s.HeadingAnchor(use.From, sec)
 		}
 		if address := routes.Relative(url, s.DocumentURL(use.From), anchor); !seen[address] {
 			seen[address] = true
@@ -128,7 +130,8 @@ type explanation struct {
 
 // explanations returns the paragraphs and sections that start with an id, by id. They don't overlap.
 func explanations(d *corpus.Document) map[string]explanation {
-	out, end := map[string]explanation{}, 0
+	out := map[string]explanation{}
+	end := 0
 	for _, b := range d.Blocks {
 		startsWithID := len(b.Mentions) > 0 && b.Mentions[0].Start == 0 && b.Mentions[0].Kind == parse.IDMention
 		isNested := b.Table != nil || b.Item != nil || b.Quote > 0
@@ -140,7 +143,8 @@ func explanations(d *corpus.Document) map[string]explanation {
 			found = explanation{source.Span{Start: b.Span.End, End: b.Section.Body.End}, b.Section.Body}
 		}
 		if id := b.Mentions[0].Text; out[id] == (explanation{}) {
-			out[id], end = found, found.whole.End
+			out[id] = found
+			end = found.whole.End
 		}
 	}
 	return out

@@ -23,7 +23,8 @@ func (s *builder) originOf(d *corpus.Document) *origin {
 		o.Edit = ""
 	}
 	if c, ok := s.Changes[d.Path]; ok {
-		o.Date, o.Changed = c.Time.UTC().Format(time.DateOnly), c.Time.UTC().Format("2 January 2006")
+		o.Date = c.Time.UTC().Format(time.DateOnly)
+		o.Changed = c.Time.UTC().Format("2 January 2006")
 		if repository, part := s.repository(); repository != "" {
 			o.Commit = repository + part + "commit/" + c.Commit
 		}
@@ -45,7 +46,8 @@ func (s *builder) repositoryURL(view, name string) string {
 
 // repository returns the URL of the repository or "", and the separator that its host uses before "blob".
 func (s *builder) repository() (address, part string) {
-	address, part = strings.TrimSuffix(strings.TrimSuffix(s.options.Repository, "/"), ".git"), "/"
+	address = strings.TrimSuffix(strings.TrimSuffix(s.options.Repository, "/"), ".git")
+	part = "/"
 	if strings.Contains(address, "gitlab") {
 		part = "/-/"
 	}

@@ -256,7 +256,8 @@ func (t *Table) claimFree(wanted, suffix, markdown, what string) (got, by string
 		return t.takenBy(name) == "" && (markdown == "" || t.takenBy(MarkdownURL(name)) == "")
 	}
 	extension := path.Ext(wanted)
-	got, by = wanted, cmp.Or(t.takenBy(wanted), t.takenBy(markdown))
+	got = wanted
+	by = cmp.Or(t.takenBy(wanted), t.takenBy(markdown))
 	if t.blockedBy(FoldPath(path.Dir(wanted))) != "" { // no other name in this folder is free
 		wanted = strings.ReplaceAll(wanted, "/", "-")
 	}

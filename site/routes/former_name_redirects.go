@@ -32,11 +32,13 @@ func (t *Table) assignFormerPages(c *corpus.Corpus) {
 	if len(c.FormerNames) == 0 {
 		return
 	}
-	pages, isPrinciple := map[string]FormerPage{}, map[string]bool{}
+	pages := map[string]FormerPage{}
+	isPrinciple := map[string]bool{}
 	for _, f := range c.FormerNames {
 		now, last := c.Successor(f.Former)
 		if url := formerURL(c, f.Former); url != "" && last != nil {
-			pages[url], isPrinciple[url] = t.successorPage(c, now, last), f.Former.Kind == corpus.PrincipleName
+			pages[url] = t.successorPage(c, now, last)
+			isPrinciple[url] = f.Former.Kind == corpus.PrincipleName
 		}
 	}
 	for _, url := range t.pages {
@@ -81,7 +83,8 @@ func (t *Table) assignFormerAnchors(c *corpus.Corpus) {
 		anchor := f.Former.Anchor
 		// The site's own ids have capitals, so a slug can't take their place.
 		if now, last := c.Successor(f.Former); last != nil && now.Path == f.Former.Path && anchor == parse.Slug(anchor) && !seen[f.Former] {
-			t.formerAnchors[now], seen[f.Former] = append(t.formerAnchors[now], anchor), true
+			t.formerAnchors[now] = append(t.formerAnchors[now], anchor)
+			seen[f.Former] = true
 		}
 	}
 }

@@ -60,7 +60,8 @@ func indexPages(c *corpus.Corpus) IndexPages {
 		}
 	}
 	hasPrinciples := slices.ContainsFunc(c.Domains, func(d *corpus.Domain) bool { return len(d.Principles) > 0 })
-	decisions, others := 0, 0
+	decisions := 0
+	others := 0
 	for _, r := range c.Registers {
 		if r.Kind == corpus.Decisions {
 			decisions += len(r.Entries)

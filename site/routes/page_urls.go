@@ -58,7 +58,8 @@ const readmePage = "readme.html"
 // But in a tree with principles, the root README isn't the home page.
 func wantedPage(c *corpus.Corpus, d *corpus.Document) string {
 	name := PublicPath(d.Path)
-	folder, base := path.Dir(name), strings.TrimSuffix(name, path.Ext(name))
+	folder := path.Dir(name)
+	base := strings.TrimSuffix(name, path.Ext(name))
 	switch strings.ToLower(path.Base(base)) {
 	case "readme":
 		if hasIndex(c, path.Dir(d.Path)) || (folder == "." && c.UsesFormat()) {

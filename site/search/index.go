@@ -180,7 +180,8 @@ func (x *Index) list(term []byte) *postingList {
 // finish completes the posting lists, and sorts the terms to publish.
 func (x *Index) finish() {
 	for term, list := range x.postings {
-		if list.flush(); list.units > 0 && !foundByParts(term, list) {
+		list.flush()
+		if list.units > 0 && !foundByParts(term, list) {
 			x.terms = append(x.terms, term)
 		}
 	}
@@ -196,7 +197,9 @@ func foundByParts(term string, list *postingList) bool {
 // inSpelling reports whether a term belongs in the spelling shard. The client corrects typos to these
 // words, and searches inside the long ones, which can be compounds.
 func inSpelling(term string, list *postingList) bool {
-	common, prominent, long := list.units >= 8, list.fields >= inKeywords, len(term) >= 9
+	common := list.units >= 8
+	prominent := list.fields >= inKeywords
+	long := len(term) >= 9
 	return (common || prominent || long) && len(term) >= 4 && letters(term) && !isUnspaced(term)
 }
 

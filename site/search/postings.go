@@ -55,7 +55,8 @@ func (l *postingList) add(unit int, field fields) {
 
 // flush encodes the current posting: the distance to the previous unit, the fields, the count, and the followers.
 func (l *postingList) flush() {
-	p, w := l.current, &l.encoded
+	p := l.current
+	w := &l.encoded
 	if p.unit == 0 {
 		return
 	}
@@ -73,15 +74,18 @@ func (l *postingList) flush() {
 	w.bits(0, 1)
 	l.units++
 	l.fields |= p.fields
-	l.previousUnit, l.current = p.unit, posting{}
+	l.previousUnit = p.unit
+	l.current = posting{}
 }
 
 // followerHash hashes the first three letters of a term, so that its inflections have the same hash.
 func followerHash(term string) uint8 {
-	hash, letters := 0, 0
+	hash := 0
+	letters := 0
 	for _, r := range term {
 		hash = (hash*131 + int(r)) % 1021
-		if letters++; letters == 3 {
+		letters++
+		if letters == 3 {
 			break
 		}
 	}

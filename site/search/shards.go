@@ -83,7 +83,8 @@ func (x *Index) directory(firsts []string) string {
 	var w bitWriter
 	w.gamma(unitsPerShard)
 	w.gamma(len(x.units) + 1)
-	page, newestTopic := 0, 0
+	page := 0
+	newestTopic := 0
 	for _, u := range x.units {
 		w.gamma(u.page - page + 1)
 		page = u.page
@@ -117,7 +118,8 @@ func (x *Index) termShards() iter.Seq2[string, string] {
 	return func(yield func(first, text string) bool) {
 		for rest := x.terms; len(rest) > 0; {
 			var terms, lists strings.Builder
-			first, previous := rest[0], ""
+			first := rest[0]
+			previous := ""
 			for ; len(rest) > 0 && terms.Len()+lists.Len() <= shardBytes; rest = rest[1:] {
 				previous = writeTerm(&terms, previous, rest[0])
 				lists.WriteString(x.postings[rest[0]].encoded.String())

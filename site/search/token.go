@@ -41,11 +41,14 @@ var asciiFold = func() (table [256]byte) {
 
 // scan reads the next word, and reports whether there is one.
 func (s *scanner) scan() bool {
-	text, word := s.text, s.word[:0]
-	s.simple, s.newClause = true, false
+	text := s.text
+	word := s.word[:0]
+	s.simple = true
+	s.newClause = false
 	for text != "" {
 		if c := asciiFold[text[0]]; c != 0 {
-			word, text = append(word, c), text[1:]
+			word = append(word, c)
+			text = text[1:]
 			continue
 		}
 		if text[0] == ' ' && len(word) > 0 { // the most common end of a word
@@ -56,7 +59,8 @@ func (s *scanner) scan() bool {
 		letter := r >= utf8.RuneSelf && (startsWord(text) || (len(word) > 0 && unicode.IsMark(r)))
 		joiner := len(word) > 0 && joins(r) && startsWord(text[size:])
 		if letter || joiner {
-			word, s.simple = append(word, text[:size]...), false
+			word = append(word, text[:size]...)
+			s.simple = false
 		} else if len(word) > 0 {
 			break
 		} else if r != ' ' && strings.ContainsRune(".,;:!?\n", r) {
@@ -67,7 +71,8 @@ func (s *scanner) scan() bool {
 	if !s.simple && utf8.RuneCount(word) < len(word) {
 		word = append(word[:0], fold(string(word))...)
 	}
-	s.text, s.word = text, word
+	s.text = text
+	s.word = word
 	return len(word) > 0
 }
 
@@ -83,7 +88,9 @@ var plainLetters = strings.NewReplacer("ß", "ss", "æ", "ae", "œ", "oe", "ø",
 // part of the spelling, as in Japanese or Hindi.
 func fold(word string) string {
 	word = strings.Map(func(r rune) rune {
-		accent, hebrewVowel, arabicVowel := 0x300 <= r && r <= 0x36f, 0x5b0 <= r && r <= 0x5bd, 0x64b <= r && r <= 0x652
+		accent := 0x300 <= r && r <= 0x36f
+		hebrewVowel := 0x5b0 <= r && r <= 0x5bd
+		arabicVowel := 0x64b <= r && r <= 0x652
 		if accent || hebrewVowel || arabicVowel {
 			return -1
 		}
@@ -168,7 +175,8 @@ func joins(r rune) bool { return r == '-' || r == '_' || r == '.' || r == ':' ||
 func isCode(word string) bool {
 	name, number, joined := strings.Cut(word, "-")
 	if !joined {
-		if name = word[:1]; name != "p" && name != "c" {
+		name = word[:1]
+		if name != "p" && name != "c" {
 			return false
 		}
 		number = word[1:]

@@ -57,7 +57,8 @@ func run(atelier string, documents, runs int) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	if atelier, err = findOrBuild(atelier, dir); err != nil {
+	atelier, err = findOrBuild(atelier, dir)
+	if err != nil {
 		return err
 	}
 	for i, in := range []input{principlesInput(documents), plainInput()} {

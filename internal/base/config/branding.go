@@ -79,7 +79,8 @@ func (b *Branding) values() []Value {
 
 // branding reads a key below "site". If the key is unknown, the message may also suggest one of otherKeys.
 func (r *reader) branding(pair *ast.MappingValueNode, otherKeys []string) {
-	b, name := &r.config.Site.Branding, pair.Key.GetToken().Value
+	b := &r.config.Site.Branding
+	name := pair.Key.GetToken().Value
 	r.config.Origins["site."+name] = r.origin(pair.Key)
 	if name == "copy" {
 		r.each(pair.Value, func(n ast.Node) { b.Copy = append(b.Copy, r.siteFile(n, "site.copy", nil)) })
@@ -113,7 +114,8 @@ func (r *reader) brandingValue(key brandingKey, pair *ast.MappingValueNode) stri
 
 // siteFile reads the path of a file to publish. If extensions is nil, the corpus decides which types are allowed.
 func (r *reader) siteFile(n ast.Node, setting string, extensions []string) (name string) {
-	if r.path(n, setting, &name); name == "" {
+	r.path(n, setting, &name)
+	if name == "" {
 		return ""
 	}
 	if extensions != nil && !slices.Contains(extensions, strings.ToLower(path.Ext(name))) {

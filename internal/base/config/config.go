@@ -197,9 +197,14 @@ func (c *Config) HasLayout() bool {
 // UsePlain configures a tree that isn't a corpus. All its Markdown files are documents,
 // except those in the folders of corpora and built sites.
 func (c *Config) UsePlain(files, corpora, sites []string) {
-	c.Plain, c.Corpora, c.Files = true, corpora, files
-	c.Collections, c.Pages = []string{"**/*.md"}, nil
-	c.Manifest, c.Roadmap, c.Phase = "", "", "" // files of these names mean something else
+	c.Plain = true
+	c.Corpora = corpora
+	c.Files = files
+	c.Collections = []string{"**/*.md"}
+	c.Pages = nil
+	c.Manifest = ""
+	c.Roadmap = ""
+	c.Phase = "" // files of these names mean something else
 	for _, folder := range slices.Concat(corpora, sites) {
 		c.Ignore = append(c.Ignore, literal.Replace(folder)+"/**")
 	}

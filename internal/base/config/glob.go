@@ -59,7 +59,8 @@ func alternatives(glob string) int {
 		case '{':
 			groups = append(groups, group{0, 1})
 		case ',':
-			top.before, top.last = min(top.before+top.last, maxGlobs+1), 1
+			top.before = min(top.before+top.last, maxGlobs+1)
+			top.last = 1
 		case '}':
 			if len(groups) > 1 {
 				groups = groups[:len(groups)-1]
@@ -113,7 +114,8 @@ func ExpandBraces(glob string) []string {
 		case c == '[':
 			i += max(0, strings.IndexByte(glob[i:], ']'))
 		case c == '{':
-			if depth++; depth == 1 {
+			depth++
+			if depth == 1 {
 				cuts = append(cuts, i)
 			}
 		case c == ',' && depth == 1:

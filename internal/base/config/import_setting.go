@@ -59,16 +59,19 @@ var (
 // SetImport returns a configuration file with a new import setting. It keeps all other text, and
 // the comments of the old setting. The caller must parse the result, because the file may use flow style.
 func SetImport(content []byte, setting Import) []byte {
-	text, newline := string(content), "\n"
+	text := string(content)
+	newline := "\n"
 	if bytes.Contains(content, []byte("\r\n")) {
 		newline = "\r\n"
 	}
 	if text != "" && !strings.HasSuffix(text, "\n") {
 		text += newline
 	}
-	start, end := len(text), len(text)
+	start := len(text)
+	end := len(text)
 	if at := importBlock.FindStringIndex(text); at != nil {
-		start, end = at[0], at[1]
+		start = at[0]
+		end = at[1]
 	}
 	lines := []string{"import:"}
 	for _, comment := range yamlComment.FindAllStringSubmatch(text[start:end], -1) {

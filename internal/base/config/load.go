@@ -61,7 +61,9 @@ func Parse(name string, content []byte, known Known) (*Config, error) {
 	if err != nil {
 		return nil, syntaxError(name, err)
 	}
-	c.File, c.text, c.didYouMean = name, text, known.DidYouMean
+	c.File = name
+	c.text = text
+	c.didYouMean = known.DidYouMean
 	r := &reader{file: name, config: c, known: known}
 	for i, doc := range file.Docs {
 		if doc.Body == nil {
@@ -300,7 +302,8 @@ func (r *reader) severity(n ast.Node) {
 		if rule == "" {
 			continue
 		}
-		name, ok := "off", true
+		name := "off"
+		ok := true
 		if b, isBool := pair.Value.(*ast.BoolNode); !isBool || b.Value { // a tool of YAML 1.1 writes off as false
 			name, ok = r.text(pair.Value, "a severity")
 		}
@@ -319,7 +322,9 @@ func (r *reader) severity(n ast.Node) {
 
 func (r *reader) ignores(n ast.Node) {
 	r.each(n, func(n ast.Node) {
-		ignore, before, gone := Ignore{}, len(r.problems), false
+		ignore := Ignore{}
+		before := len(r.problems)
+		gone := false
 		for _, pair := range r.pairs(n, "an entry of ignores") {
 			switch name := pair.Key.GetToken().Value; name {
 			case "rule":

@@ -73,7 +73,8 @@ func (r *reader) nav(n ast.Node) (entries []NavEntry) {
 
 func (r *reader) navLink(title string, n ast.Node) NavEntry {
 	target, _ := r.text(n, "a path in site.nav")
-	file, at := r.config.text, n.GetToken().Position
+	file := r.config.text
+	at := n.GetToken().Position
 	span := file.LineSpan(min(at.Line, file.Lines()))
 	start := max(span.Start, file.Offset(at.Line, at.Column)-1)
 	if i := strings.Index(file.Text[start:span.End], target); i >= 0 {

@@ -58,7 +58,9 @@ func (e *Exception) Extent() string {
 
 // exception reads one entry of the exceptions setting.
 func (r *reader) exception(n ast.Node) {
-	e, before, hasUntil := Exception{File: r.config.text}, len(r.problems), false
+	e := Exception{File: r.config.text}
+	before := len(r.problems)
+	hasUntil := false
 	for _, pair := range r.pairs(n, "an entry of exceptions") {
 		switch name := pair.Key.GetToken().Value; name {
 		case "item":
@@ -71,7 +73,8 @@ func (r *reader) exception(n ast.Node) {
 		case "by":
 			e.By, _ = r.text(pair.Value, name)
 		case "until":
-			e.Until, hasUntil = r.expiry(pair.Value), true
+			e.Until = r.expiry(pair.Value)
+			hasUntil = true
 		default:
 			r.unknownKey(pair.Key, name, " in exceptions", []string{"item", "paths", "reason", "by", "until"})
 		}
@@ -118,7 +121,8 @@ func (r *reader) expiry(n ast.Node) Date {
 
 // spanOf returns the place of a string value, or its line if the value is escaped or wrapped.
 func (r *reader) spanOf(n ast.Node, value string) source.Span {
-	file, at := r.config.text, n.GetToken().Position
+	file := r.config.text
+	at := n.GetToken().Position
 	line := file.LineSpan(min(max(at.Line, 1), file.Lines()))
 	from := min(line.Start+max(at.Column-1, 0), line.End)
 	if i := strings.Index(file.Text[from:line.End], value); i >= 0 {

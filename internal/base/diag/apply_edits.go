@@ -26,7 +26,8 @@ func Apply(file *source.File, edits []Edit) ([]byte, []Edit) {
 		if e.File != file || overlaps {
 			continue
 		}
-		start, end := file.Original(e.Span.Start), file.Original(e.Span.End)
+		start := file.Original(e.Span.Start)
+		end := file.Original(e.Span.End)
 		out = append(out, content[at:start]...)
 		out = append(out, strings.ReplaceAll(e.Text, "\n", file.LineEnd)...)
 		at = end

@@ -14,13 +14,16 @@ func EditDistance(a, b string, bound int) int {
 	if more := utf8.RuneCountInString(a) - utf8.RuneCountInString(b); more > bound || -more > bound {
 		return bound + 1
 	}
-	ra, rb := appendLower(make([]rune, 0, 64), a), appendLower(make([]rune, 0, 64), b)
+	ra := appendLower(make([]rune, 0, 64), a)
+	rb := appendLower(make([]rune, 0, 64), b)
 	// Skip the common prefix and suffix, which are often long in paths.
 	for len(ra) > 0 && len(rb) > 0 && ra[0] == rb[0] {
-		ra, rb = ra[1:], rb[1:]
+		ra = ra[1:]
+		rb = rb[1:]
 	}
 	for len(ra) > 0 && len(rb) > 0 && ra[len(ra)-1] == rb[len(rb)-1] {
-		ra, rb = ra[:len(ra)-1], rb[:len(rb)-1]
+		ra = ra[:len(ra)-1]
+		rb = rb[:len(rb)-1]
 	}
 	if min(len(ra), len(rb)) > maxCompared {
 		return bound + 1

@@ -9,7 +9,8 @@ import (
 
 // IsTypo reports whether a text is a typo of a name. Only letters count.
 func IsTypo(text, name string) bool {
-	text, name = keepLower(text, unicode.IsLetter), keepLower(name, unicode.IsLetter)
+	text = keepLower(text, unicode.IsLetter)
+	name = keepLower(name, unicode.IsLetter)
 	most := min(2, len(name)/4)
 	return text != "" && EditDistance(text, name, most) <= most
 }
@@ -31,10 +32,12 @@ func DidYouMean(name string, candidates []string) string {
 // name, two may differ, but never all.
 func Nearest(name string, candidates []string) string {
 	letters := utf8.RuneCountInString(name)
-	best, bound := "", min(max(2, letters/3)+1, letters)
+	best := ""
+	bound := min(max(2, letters/3)+1, letters)
 	for _, c := range candidates {
 		if d := EditDistance(name, c, bound); d < bound {
-			best, bound = c, d
+			best = c
+			bound = d
 		}
 	}
 	return best

@@ -75,12 +75,14 @@ func MatchSimilar(n, m int, least float64, similarity func(before, after int) fl
 		}
 	}
 	slices.SortStableFunc(pairs, func(a, b Pair) int { return cmp.Compare(b.similarity, a.similarity) })
-	befores, afters := map[int]bool{}, map[int]bool{}
+	befores := map[int]bool{}
+	afters := map[int]bool{}
 	return slices.DeleteFunc(pairs, func(p Pair) bool {
 		if befores[p.Before] || afters[p.After] {
 			return true
 		}
-		befores[p.Before], afters[p.After] = true, true
+		befores[p.Before] = true
+		afters[p.After] = true
 		return false
 	})
 }

@@ -106,9 +106,12 @@ func (r *Repository) run(ctx context.Context, args ...string) ([]byte, error) {
 // pipe is like run, with input for the command.
 func (r *Repository) pipe(ctx context.Context, input io.Reader, args ...string) ([]byte, error) {
 	command := exec.CommandContext(ctx, "git", slices.Concat(safeOptions, r.options, args)...)
-	command.Dir, command.Env = r.dir, r.env
+	command.Dir = r.dir
+	command.Env = r.env
 	var stdout, stderr bytes.Buffer
-	command.Stdin, command.Stdout, command.Stderr = input, &stdout, &stderr
+	command.Stdin = input
+	command.Stdout = &stdout
+	command.Stderr = &stderr
 	if err := command.Run(); err != nil {
 		if complaint := strings.TrimSpace(stderr.String()); complaint != "" {
 			return nil, fmt.Errorf("git %s: %s: %w", args[0], complaint, err)

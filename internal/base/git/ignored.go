@@ -31,7 +31,8 @@ func (r *Repository) Ignored(ctx context.Context) (map[string]bool, error) {
 	go nested() // both commands walk the whole folder
 	names, err := r.listIgnored(ctx, nil, "ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "-z")
 	more, nestedErr := nested()
-	names, err = append(names, more...), cmp.Or(err, nestedErr)
+	names = append(names, more...)
+	err = cmp.Or(err, nestedErr)
 	out := map[string]bool{}
 	for _, name := range names {
 		out[strings.TrimSuffix(name, "/")] = true
@@ -107,9 +108,12 @@ func (r *Repository) IgnoredSince(ctx context.Context, commit string, paths []st
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
 		return nil, nil // no path is ignored
 	}
-	out, oldLines := map[string]bool{}, map[string][]string{}
+	out := map[string]bool{}
+	oldLines := map[string][]string{}
 	for ; len(fields) >= 4; fields = fields[4:] {
-		file, pattern, name := fields[0], fields[2], fields[3]
+		file := fields[0]
+		pattern := fields[2]
+		name := fields[3]
 		if !filepath.IsLocal(file) || filepath.Base(file) != ".gitignore" || strings.HasPrefix(pattern, "!") {
 			continue
 		}

@@ -24,7 +24,8 @@ func ParseNameList(text string) []string {
 				path = unquoted
 			}
 		}
-		if path = strings.TrimPrefix(path, "./"); path != "" {
+		path = strings.TrimPrefix(path, "./")
+		if path != "" {
 			out = append(out, path)
 		}
 	}

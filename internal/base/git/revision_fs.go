@@ -70,10 +70,12 @@ func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, com
 			tree[name] = &fstest.MapFile{Mode: 0o644, Data: large[:size], Sys: origin}
 		case mode == modeLink:
 			tree[name] = &fstest.MapFile{Mode: fs.ModeSymlink | 0o777, Sys: origin}
-			names, blobs = append(names, name), append(blobs, id)
+			names = append(names, name)
+			blobs = append(blobs, id)
 		case read(name):
 			tree[name] = &fstest.MapFile{Mode: 0o644, Sys: origin}
-			names, blobs = append(names, name), append(blobs, id)
+			names = append(names, name)
+			blobs = append(blobs, id)
 		default:
 			tree[name] = &fstest.MapFile{Mode: 0o644, Sys: origin}
 		}
@@ -116,7 +118,8 @@ func (r *Repository) blobs(ctx context.Context, ids []string) ([][]byte, error) 
 		if err != nil || size < 0 || size >= len(rest) {
 			return nil, fmt.Errorf("git cat-file: unexpected output %q", header)
 		}
-		out, batch = append(out, rest[:size:size]), rest[size+1:]
+		out = append(out, rest[:size:size])
+		batch = rest[size+1:]
 	}
 	return out, nil
 }

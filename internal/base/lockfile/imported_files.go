@@ -21,7 +21,8 @@ func ReadFiles(fsys fs.FS) (map[string][]byte, error) {
 			return nil, fmt.Errorf("%s isn't a regular folder", dir)
 		}
 	}
-	files, room := map[string][]byte{}, int64(MaxSize)
+	files := map[string][]byte{}
+	room := int64(MaxSize)
 	err := fs.WalkDir(fsys, Dir, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || config.Hidden(SourcePath(name)) {
 			return err
@@ -33,7 +34,8 @@ func ReadFiles(fsys fs.FS) (map[string][]byte, error) {
 		if err != nil {
 			return fmt.Errorf("cannot read %s: %w", name, safefs.Cause(err))
 		}
-		files[name], room = append([]byte{}, content...), room-int64(len(content))
+		files[name] = append([]byte{}, content...)
+		room = room - int64(len(content))
 		return nil
 	})
 	return files, err

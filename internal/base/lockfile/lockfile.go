@@ -154,12 +154,14 @@ func (l *Lock) validateDomains() error {
 			}
 		}
 	}
-	names, folders := map[string]bool{}, map[string]bool{}
+	names := map[string]bool{}
+	folders := map[string]bool{}
 	for _, d := range l.Domains {
 		if len(d.Documents) == 0 || names[d.Name] || folders[d.Path] {
 			return fmt.Errorf("the domain %q is empty or listed twice", d.Name)
 		}
-		names[d.Name], folders[d.Path] = true, true
+		names[d.Name] = true
+		folders[d.Path] = true
 	}
 	return nil
 }

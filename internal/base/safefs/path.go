@@ -75,7 +75,9 @@ const maxLinks = 40
 // A path that leads out of root or into .git is an error, because a pull request can add links.
 func followLinks(root *os.Root, name string) (string, error) {
 	outside := fmt.Errorf("cannot write %s: it is a symbolic link that points outside the corpus; replace the link with the file itself", name)
-	resolved, rest, links := ".", strings.Split(name, "/"), 0
+	resolved := "."
+	rest := strings.Split(name, "/")
+	links := 0
 	for len(rest) > 0 {
 		next := path.Join(resolved, rest[0])
 		rest = rest[1:]
@@ -90,7 +92,8 @@ func followLinks(root *os.Root, name string) (string, error) {
 			resolved = next
 			continue
 		}
-		if links++; links > maxLinks {
+		links++
+		if links > maxLinks {
 			return "", fmt.Errorf("cannot write %s: its symbolic links form a loop", name)
 		}
 		if filepath.IsAbs(target) {

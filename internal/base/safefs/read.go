@@ -111,7 +111,8 @@ func (t rootFS) Open(name string) (fs.File, error) {
 	var file fs.File
 	var err error
 	for range attempts {
-		if file, err = t.open(name); !errors.Is(err, errReplaced) {
+		file, err = t.open(name)
+		if !errors.Is(err, errReplaced) {
 			break
 		}
 	}
@@ -132,7 +133,8 @@ func (t rootFS) open(name string) (fs.File, error) {
 	}
 	info, err := file.Stat()
 	if err == nil && !info.IsDir() {
-		if err = checkRegular(info); err == nil {
+		err = checkRegular(info)
+		if err == nil {
 			err = t.checkNoLinks(name, info)
 		}
 	}

@@ -30,7 +30,8 @@ var TestHookBeforeExchange = func(name string) {}
 // followed. Files that aren't regular and read-only files are refused.
 func Replace(root *os.Root, name string, old, content []byte) error {
 	return inLockedDir(root, name, func(r *replacement) error {
-		r.old, r.new = old, content
+		r.old = old
+		r.new = content
 		return r.run()
 	})
 }
@@ -143,7 +144,8 @@ func (r *replacement) create() error {
 	case errors.Is(err, fs.ErrExist):
 		err = ErrChanged
 	case err != nil: // a file system without hard links
-		if _, err = r.Lstat(r.name); err == nil {
+		_, err = r.Lstat(r.name)
+		if err == nil {
 			err = ErrChanged
 		} else {
 			err = r.Rename(r.temp, r.name)

@@ -26,7 +26,8 @@ func MergeChanges(changes ...Change) []Change {
 	index := map[string]int{}
 	for _, c := range changes {
 		if i, seen := index[c.Path]; seen {
-			merged[i].New, merged[i].Delete = c.New, c.Delete
+			merged[i].New = c.New
+			merged[i].Delete = c.Delete
 		} else {
 			index[c.Path] = len(merged)
 			merged = append(merged, c)

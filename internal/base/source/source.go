@@ -168,7 +168,8 @@ func (f *File) LineSpan(line int) Span {
 	if line < 1 || line > len(f.lines) {
 		return Span{len(f.Text), len(f.Text)}
 	}
-	start, end := int(f.lines[line-1]), len(f.Text)
+	start := int(f.lines[line-1])
+	end := len(f.Text)
 	if line < len(f.lines) {
 		end = int(f.lines[line]) - 1
 	}

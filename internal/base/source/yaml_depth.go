@@ -9,14 +9,16 @@ const MaxYAMLDepth = 100
 // YAMLTooDeep returns the offset at which text nests deeper than [MaxYAMLDepth], or -1. It ignores
 // quoting, so it may overestimate the depth.
 func YAMLTooDeep(text string) int {
-	depth, start := 0, 0
+	depth := 0
+	start := 0
 	for line := range strings.Lines(text) {
 		marks := 0
 		for rest, at := line, start; strings.HasPrefix(rest, "- ") || strings.HasPrefix(rest, "? ") || strings.HasPrefix(rest, " "); rest, at = rest[1:], at+1 {
 			if rest[0] == ' ' {
 				continue
 			}
-			if marks++; marks > MaxYAMLDepth {
+			marks++
+			if marks > MaxYAMLDepth {
 				return at
 			}
 		}

@@ -132,7 +132,8 @@ func checkToken(token xml.Token) error {
 var urlAttributes = []string{"href", "to", "from", "by", "values"}
 
 func isActiveAttribute(element string, a xml.Attr) bool {
-	name, value := strings.ToLower(a.Name.Local), normalizeURL(a.Value)
+	name := strings.ToLower(a.Name.Local)
+	value := normalizeURL(a.Value)
 	isHandler := strings.HasPrefix(name, "on")
 	setsHandler := name == "attributename" && strings.HasPrefix(value, "on")
 	hasScriptURL := strings.Contains(value, "javascript:") || strings.Contains(value, "vbscript:") ||

@@ -41,7 +41,8 @@ func startProgress(w io.Writer, ticks <-chan time.Time) *Progress {
 		for quiet := quietTicks; ; {
 			select {
 			case <-ticks:
-				if quiet--; quiet > 0 {
+				quiet--
+				if quiet > 0 {
 					continue
 				}
 				if s := p.step.Load(); s != nil {

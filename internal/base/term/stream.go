@@ -94,7 +94,8 @@ func (s *Stream) Message(text string) {
 // colorCode returns the color code that a text starts with, or "".
 func colorCode(text string) string {
 	if code, ok := strings.CutPrefix(text, "\x1b["); ok {
-		if code, _, ok = strings.Cut(code[:min(len(code), 8)], "m"); ok && slices.Contains(colorCodes, code) {
+		code, _, ok = strings.Cut(code[:min(len(code), 8)], "m")
+		if ok && slices.Contains(colorCodes, code) {
 			return text[:len("\x1b[")+len(code)+len("m")]
 		}
 	}

@@ -15,7 +15,8 @@ type Edit struct {
 func Edits(before, after string) []Edit {
 	var edits []Edit
 	var inserted strings.Builder
-	start, end := 0, 0
+	start := 0
+	end := 0
 	for _, line := range append(diffLines(before, after), diffLine{op: ' '}) {
 		switch line.op {
 		case '-':
@@ -37,7 +38,9 @@ func Edits(before, after string) []Edit {
 
 // Enclosing returns the smallest single edit that turns one text into another. It doesn't split characters.
 func Enclosing(before, after string) Edit {
-	shorter, prefix, suffix := min(len(before), len(after)), 0, 0
+	shorter := min(len(before), len(after))
+	prefix := 0
+	suffix := 0
 	for prefix < shorter && before[prefix] == after[prefix] {
 		prefix++
 	}

@@ -29,7 +29,8 @@ func Unified(name, before, after string) string {
 			continue
 		}
 		first := max(0, start-contextLines)
-		end, quiet := start, 0
+		end := start
+		quiet := 0
 		for end < len(lines) && quiet <= 2*contextLines {
 			if lines[end].op == ' ' {
 				quiet++
@@ -58,7 +59,8 @@ func diffLines(before, after string) []diffLine {
 	a, b, table := d.DiffLinesToChars(before, after)
 	diffs := d.DiffCharsToLines(d.DiffMain(a, b, false), table)
 	var out []diffLine
-	oldLine, newLine := 1, 1
+	oldLine := 1
+	newLine := 1
 	for _, part := range diffs {
 		for line := range strings.SplitAfterSeq(part.Text, "\n") {
 			if line == "" {
@@ -83,7 +85,8 @@ func diffLines(before, after string) []diffLine {
 }
 
 func hunk(b *strings.Builder, lines []diffLine) {
-	oldCount, newCount := 0, 0
+	oldCount := 0
+	newCount := 0
 	for _, l := range lines {
 		if l.op != '+' {
 			oldCount++

@@ -34,7 +34,8 @@ func Words(before, after string) []Segment {
 	d.DiffTimeout = 0 // a result must not depend on the clock
 	// go-diff compares whole lines, so put each token on its own line.
 	lines := func(tokens []string) string { return strings.Join(append(tokens, ""), "\n") }
-	olds, news := tokens(plaintext.OneLine(before)), tokens(plaintext.OneLine(after))
+	olds := tokens(plaintext.OneLine(before))
+	news := tokens(plaintext.OneLine(after))
 	if start, end := common(olds, news); len(olds)+len(news)-2*(start+end) > maxTokens {
 		return replaced(olds, news, start, end)
 	}
@@ -86,7 +87,8 @@ func tokens(text string) []string {
 	for text != "" {
 		_, size := utf8.DecodeRuneInString(text)
 		size = max(size, len(text)-len(strings.TrimLeftFunc(text, inWord)))
-		out, text = append(out, text[:size]), text[size:]
+		out = append(out, text[:size])
+		text = text[size:]
 	}
 	return out
 }
@@ -99,7 +101,8 @@ func Shorten(segments []Segment) []Segment {
 	out := make([]Segment, 0, len(segments))
 	for i, s := range segments {
 		words := strings.Fields(s.Text)
-		first, last := i == 0, i == len(segments)-1
+		first := i == 0
+		last := i == len(segments)-1
 		keep := 2 * contextWords
 		if first || last {
 			keep = contextWords

@@ -64,7 +64,8 @@ func (f file) change(target string, old []byte) (source.Change, error) {
 
 // replacesScope reports whether a document already has other paths than the wanted ones.
 func (f file) replacesScope(d *parse.Document) bool {
-	old, wanted := scopeKey.FindString(d.File.Text[:d.Front.Span.End]), scopeKey.FindString(f.preamble)
+	old := scopeKey.FindString(d.File.Text[:d.Front.Span.End])
+	wanted := scopeKey.FindString(f.preamble)
 	return old != "" && wanted != "" && withoutQuotes(old) != withoutQuotes(wanted)
 }
 
@@ -82,8 +83,10 @@ func withoutConflict(content []byte) []byte {
 	if block == nil {
 		return content
 	}
-	first, last := d.File.Line(block.Span.Start), d.File.Line(block.Span.End)
-	before, after := strings.Split(string(content), "\n"), strings.Split(replaced, "\n")
+	first := d.File.Line(block.Span.Start)
+	last := d.File.Line(block.Span.End)
+	before := strings.Split(string(content), "\n")
+	after := strings.Split(replaced, "\n")
 	for i := range before {
 		if inBlock := first < i+1 && i+1 < last; !inBlock && before[i] != after[i] {
 			return content
@@ -114,7 +117,8 @@ func (f file) edits(d *parse.Document, block *parse.Generated) []diag.Edit {
 	replace := func(start, end int, with string) {
 		edits = append(edits, diag.Edit{File: d.File, Span: source.Span{Start: start, End: end}, Text: with})
 	}
-	scope, at := scopeKey.FindString(f.preamble), scopeKey.FindStringIndex(text[:d.Front.Span.End])
+	scope := scopeKey.FindString(f.preamble)
+	at := scopeKey.FindStringIndex(text[:d.Front.Span.End])
 	switch {
 	case d.Front.Span.End == 0 && strings.HasPrefix(f.preamble, "---"):
 		replace(0, 0, f.preamble)

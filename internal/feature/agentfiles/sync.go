@@ -144,7 +144,8 @@ func Texts(c *corpus.Corpus) []string {
 
 // readState returns the state with the content of its file, which is nil if it can't be read.
 func readState(project fs.FS) (state State, content []byte, err error) {
-	if content, err = readFile(project, StateFile); content == nil {
+	content, err = readFile(project, StateFile)
+	if content == nil {
 		return State{}, nil, err
 	}
 	if json.Unmarshal(content, &state) != nil || len(state.Tools) == 0 {

@@ -100,7 +100,8 @@ func Compare(before, after *corpus.Corpus) *Diff {
 }
 
 func compareChanges(a, b *Change) int {
-	sa, sb := a.side(), b.side()
+	sa := a.side()
+	sb := b.side()
 	return cmp.Or(
 		cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)),
 		cmp.Compare(sa.Path, sb.Path), cmp.Compare(sa.Line, sb.Line),

@@ -14,7 +14,8 @@ import (
 )
 
 func (c *comparison) compareDocument(old, now target) {
-	before, after := old.Document, now.Document
+	before := old.Document
+	after := now.Document
 	switch {
 	case before.Path != after.Path:
 		c.changed(Renamed, old, now, before.Title, after.Title)
@@ -52,7 +53,8 @@ func (c *comparison) definitions(old, now target, before, after *parse.Definitio
 	if isRetitled && (isSelected || before.ID == after.ID) {
 		c.changed(Retitled, old, now, before.Title, after.Title)
 	}
-	was, is := old.definition().document.StatementText(before), now.definition().document.StatementText(after)
+	was := old.definition().document.StatementText(before)
+	is := now.definition().document.StatementText(after)
 	onlyTitleChanged := strings.Replace(was, before.Title, after.Title, 1) == is // an item's text includes its title
 	if !c.same(was, is) && !onlyTitleChanged {
 		c.changed(Reworded, old, now, was, is)
@@ -78,12 +80,15 @@ func (c *comparison) compareTrace(before, after *corpus.Principle) {
 	case change.Before.Text != change.After.Text:
 		change.Action = Changed
 	default:
-		old, now := plaintext.OneLine(before.Trace.Why), plaintext.OneLine(after.Trace.Why)
+		old := plaintext.OneLine(before.Trace.Why)
+		now := plaintext.OneLine(after.Trace.Why)
 		if c.same(old, now) {
 			return
 		}
-		change.Action, change.Words = Reworded, textdiff.Words(old, now)
-		change.Before.Text, change.After.Text = old, now
+		change.Action = Reworded
+		change.Words = textdiff.Words(old, now)
+		change.Before.Text = old
+		change.After.Text = now
 	}
 	c.add(change)
 }
@@ -101,7 +106,8 @@ func (c *comparison) compareViolations() {
 	}
 	added := map[*corpus.Document]bool{}
 	for _, d := range c.documents.added {
-		left.added, added[d] = append(left.added, violations(d)...), true
+		left.added = append(left.added, violations(d)...)
+		added[d] = true
 	}
 	left.by(func(v *corpus.Violation) string {
 		return c.current(v.Document, v.Document.Domain.Path) + "\x00" + c.rowText(v)
@@ -145,7 +151,8 @@ func (c *comparison) rowText(v *corpus.Violation) string {
 func rowSide(v *corpus.Violation) *Side { return side(v.Document, v.Span, plaintext.OneLine(v.Text)) }
 
 func (c *comparison) compareRow(before, after *corpus.Violation) {
-	old, now := rowSide(before), rowSide(after)
+	old := rowSide(before)
+	now := rowSide(after)
 	if !c.same(old.Text, now.Text) {
 		c.add(&Change{Kind: Violation, Action: Reworded, Name: after.Document.Path, Before: old, After: now, Words: textdiff.Words(old.Text, now.Text)})
 	}
@@ -186,7 +193,8 @@ func withBreaches(v *corpus.Violation) *Side {
 func fullName(p *corpus.Principle) string { return p.Name() + " " + p.Title }
 
 func (c *comparison) compareAntiPattern(old, now target) {
-	a, b := old.AntiPattern, now.AntiPattern
+	a := old.AntiPattern
+	b := now.AntiPattern
 	if a.ID != b.ID {
 		c.changed(Renamed, old, now, a.ID, b.ID)
 	}
@@ -215,7 +223,8 @@ func breachList(a *corpus.AntiPattern) string {
 
 // compareReferences compares what a document refers to, regardless of how often or in which words.
 func (c *comparison) compareReferences(before, after *corpus.Document) {
-	old, now := c.firstReferences(before), c.firstReferences(after)
+	old := c.firstReferences(before)
+	now := c.firstReferences(after)
 	for key, ref := range old {
 		if now[key] == nil {
 			c.add(&Change{Kind: Reference, Action: Removed, Name: before.Path, Before: side(before, ref.Span, describeTarget(ref))})

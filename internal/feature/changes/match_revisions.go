@@ -33,7 +33,8 @@ func (m *match[T]) by(key func(*T) string) *match[T] {
 	}
 	for _, item := range m.removed {
 		if k := key(item); len(byKey[k]) > 0 {
-			m.now[item], byKey[k] = byKey[k][0], byKey[k][1:]
+			m.now[item] = byKey[k][0]
+			byKey[k] = byKey[k][1:]
 		}
 	}
 	return m.dropPaired()
@@ -41,7 +42,8 @@ func (m *match[T]) by(key func(*T) string) *match[T] {
 
 // byWords pairs items with similar texts. If rank isn't nil, it adjusts the similarity.
 func (m *match[T]) byWords(text func(*T) string, least float64, rank func(old, now *T, similar float64) float64) *match[T] {
-	old, now := fuzzy.CountEach(m.removed, text), fuzzy.CountEach(m.added, text)
+	old := fuzzy.CountEach(m.removed, text)
+	now := fuzzy.CountEach(m.added, text)
 	similarity := func(i, j int) float64 {
 		if rank == nil {
 			return old[i].Similarity(now[j])
@@ -113,7 +115,8 @@ func (c *comparison) matchPrinciples() *match[corpus.Principle] {
 
 // rankPrinciples prefers an equal title to an equal number, and both to a similar statement.
 func rankPrinciples(a, b *corpus.Principle, similar float64) float64 {
-	sameTitle, sameNumber := strings.EqualFold(plaintext.OneLine(a.Title), plaintext.OneLine(b.Title)), a.Number == b.Number
+	sameTitle := strings.EqualFold(plaintext.OneLine(a.Title), plaintext.OneLine(b.Title))
+	sameNumber := a.Number == b.Number
 	switch {
 	case sameTitle && sameNumber:
 		return 4 + similar
@@ -135,7 +138,8 @@ func (c *comparison) renames() *strings.Replacer {
 		}
 	}
 	path := func(before, after string) {
-		before, after = lockfile.SourcePath(before), lockfile.SourcePath(after) // as the text spells them
+		before = lockfile.SourcePath(before)
+		after = lockfile.SourcePath(after) // as the text spells them
 		add(before, after)
 		_, was, nested := strings.Cut(before, "/")
 		_, is, nestedToo := strings.Cut(after, "/")

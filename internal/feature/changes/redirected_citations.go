@@ -151,7 +151,8 @@ func passagesOf(d *corpus.Document) []*passage {
 		}
 		if span != last {
 			text := digits.ReplaceAllString(plaintext.OneLine(d.File.Slice(span)), "")
-			out, last = append(out, &passage{text: text, byName: map[string]Cited{}}), span
+			out = append(out, &passage{text: text, byName: map[string]Cited{}})
+			last = span
 		}
 		p := out[len(out)-1]
 		if n := len(p.citations); n > 0 && ref.Mention != nil && ref.Mention.Range && p.citations[n-1].target.Number == 1 {

@@ -60,7 +60,8 @@ func ruleInputs(c *corpus.Corpus, all []*check.Rule) []check.Input {
 }
 
 func changeDeletedInput(p *check.Pass) {
-	present, reported := map[string]bool{}, map[string]bool{}
+	present := map[string]bool{}
+	reported := map[string]bool{}
 	for _, input := range ruleInputs(p.Corpus, p.Rules) {
 		present[input.What] = true
 	}

@@ -35,7 +35,8 @@ func (e *explainer) citations(refs []*corpus.Reference) {
 			if ref.Role == corpus.InHeader && ref.Kind == corpus.ToPrinciple {
 				group.heading = "Applied by"
 			}
-			text, line := quote(e.c, ref), fmt.Sprint(ref.From.File.Line(ref.Span.Start))
+			text := quote(e.c, ref)
+			line := fmt.Sprint(ref.From.File.Line(ref.Span.Start))
 			key := entry{ref.From.Path, text}
 			if i, ok := places[key]; !ok {
 				places[key] = len(quotes)
@@ -54,7 +55,8 @@ func (e *explainer) shows(ref *corpus.Reference) bool {
 	if m == nil {
 		return false
 	}
-	from, row := ref.From, m.Block.TableRow()
+	from := ref.From
+	row := m.Block.TableRow()
 	return e.shown[location{from, m.Span}] || (row != nil && e.shown[location{from, row.Span}])
 }
 

@@ -149,7 +149,8 @@ func (e *explainer) outline(d *corpus.Document) {
 func (e *explainer) violations(d *corpus.Document) {
 	var violations []entry
 	for _, v := range d.Violations() {
-		text, row := v.Text, v
+		text := v.Text
+		row := v
 		if ids := mentionList(slices.Concat(row.Principles, row.Secondary)); ids != "" {
 			text = ids + ": " + text
 		}

@@ -124,7 +124,8 @@ func (e *explainer) derivedFrom(number int) {
 			for _, m := range p.Definition.Section.DerivesFrom {
 				e.shown[location{p.Document, m.Span}] = true
 			}
-			text, place := fmt.Sprintf("%s %s", p.Name(), p.Title), at(d.First.File, p.Section.Span)
+			text := fmt.Sprintf("%s %s", p.Name(), p.Title)
+			place := at(d.First.File, p.Section.Span)
 			if i == 0 {
 				text += " (primary)"
 			}

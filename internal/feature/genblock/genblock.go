@@ -91,8 +91,10 @@ type Difference struct {
 // Differences returns the outdated rows of a block, in order. Rows that occur exactly
 // once in both texts are anchors. The rows between two anchors are compared one by one.
 func (b *Block) Differences() []Difference {
-	have, want := b.rows(b.Have), b.rows(b.Want)
-	places, counts := map[string]int{}, map[string]int{}
+	have := b.rows(b.Have)
+	want := b.rows(b.Want)
+	places := map[string]int{}
+	counts := map[string]int{}
 	for i, row := range have {
 		places[row.Have] = i
 		counts[row.Have]++
@@ -102,11 +104,13 @@ func (b *Block) Differences() []Difference {
 		again[row.Have]++
 	}
 	var out []Difference
-	i, j := 0, 0
+	i := 0
+	j := 0
 	upTo := func(endHave, endWant int) {
 		for ; i < endHave || j < endWant; i, j = i+1, j+1 {
 			if n, m := rewrapped(have[min(i, endHave):endHave], want[min(j, endWant):endWant]); n > 0 {
-				i, j = i+n-1, j+m-1
+				i = i + n - 1
+				j = j + m - 1
 				continue
 			}
 			d := Difference{Span: source.Span{Start: b.Span.End, End: b.Span.End}}
@@ -123,12 +127,14 @@ func (b *Block) Differences() []Difference {
 				out = append(out, d)
 			}
 		}
-		i, j = endHave, endWant
+		i = endHave
+		j = endWant
 	}
 	for n, row := range want {
 		if text := row.Have; counts[text] == 1 && again[text] == 1 && places[text] >= i {
 			upTo(places[text], n)
-			i, j = i+1, j+1
+			i = i + 1
+			j = j + 1
 		}
 	}
 	upTo(len(have), len(want))
@@ -148,9 +154,11 @@ func rewrapped(have, want []Difference) (n, m int) {
 		case n > 0 && a == b:
 			return n, m
 		case len(a) <= len(b) && n < len(have):
-			a, n = a+plaintext.OneLine(have[n].Have)+" ", n+1
+			a = a + plaintext.OneLine(have[n].Have) + " "
+			n = n + 1
 		case len(a) > len(b) && m < len(want):
-			b, m = b+plaintext.OneLine(want[m].Have)+" ", m+1
+			b = b + plaintext.OneLine(want[m].Have) + " "
+			m = m + 1
 		default:
 			return 0, 0
 		}

@@ -53,9 +53,11 @@ func staleAgentFiles(p *check.Pass) {
 	}
 	onlyEdits := !slices.ContainsFunc(changes, func(c source.Change) bool { return c.Old == nil || c.Delete })
 	for _, change := range changes {
-		file, problem := source.NewFile(change.Path, change.Old), "outdated"
+		file := source.NewFile(change.Path, change.Old)
+		problem := "outdated"
 		if change.Old == nil {
-			file, problem = state, "missing"
+			file = state
+			problem = "missing"
 		} else if change.Delete {
 			problem = "no longer needed"
 		}
@@ -103,7 +105,8 @@ func staleRows(p *check.Pass, b *genblock.Block, domains map[string]*corpus.Doma
 	for _, row := range b.Differences() {
 		name, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(row.Want, row.Have), "| "), " |")
 		d := staleAt(b, row, "atelier matrix")
-		d.Target, d.Group = b.Name+" "+name, b.Name+" of "+b.Document.Path
+		d.Target = b.Name + " " + name
+		d.Group = b.Name + " of " + b.Document.Path
 		// A row such as “messaging P4 Title” depends only on its domain. Without a core
 		// document, it depends on all domains, because their trace tables define the columns.
 		of, _, _ := strings.Cut(name, " P")

@@ -39,7 +39,8 @@ func excerpt(s *Symbol) (paragraphs []string) {
 		case s.Kind == ID && b.Table != nil && b.Column < len(b.Table.Header):
 			paragraphs = append(paragraphs, b.Table.Header[b.Column].Prose.Text+": "+text)
 		case b.Kind == parse.ParagraphBlock:
-			paragraphs, length = append(paragraphs, text), length+len(text)
+			paragraphs = append(paragraphs, text)
+			length = length + len(text)
 		case b.Kind == parse.HeadingBlock && length > 0:
 			return paragraphs
 		}

@@ -94,7 +94,9 @@ func anchorSymbol(c *corpus.Corpus, d *corpus.Document, anchor string) *Symbol {
 		}
 	}
 	if exists {
-		s.Kind, s.Span, s.Body.Start = Heading, span, span.Start
+		s.Kind = Heading
+		s.Span = span
+		s.Body.Start = span.Start
 	}
 	return s
 }

@@ -62,13 +62,17 @@ func headingSymbol(c *corpus.Corpus, d *corpus.Document, h *parse.Section) *Symb
 	if d.Kind == corpus.KindFirstPrinciples || d.Domain.Selected() {
 		for _, p := range d.Domain.Principles {
 			if p.Section == h {
-				s.Kind, s.Name, s.named.Principle = Principle, p.Name()+" "+p.Title, p
+				s.Kind = Principle
+				s.Name = p.Name() + " " + p.Title
+				s.named.Principle = p
 			}
 		}
 	}
 	for _, core := range c.Cores {
 		if core.Section == h {
-			s.Kind, s.Name, s.named.Core = Principle, core.ID()+" "+core.Title, core
+			s.Kind = Principle
+			s.Name = core.ID() + " " + core.Title
+			s.named.Core = core
 		}
 	}
 	return s

@@ -163,7 +163,8 @@ func (e *extractor) copyDomains() {
 			e.Lock.OmittedDomains = append(e.Lock.OmittedDomains, locked)
 			continue
 		}
-		locked.Collection, locked.Documents = d.Collection, xslices.Map(d.Documents, e.addDocument)
+		locked.Collection = d.Collection
+		locked.Documents = xslices.Map(d.Documents, e.addDocument)
 		for _, selector := range d.Selectors {
 			selector.Files = xslices.Map(selector.Files, func(name string) string { return e.copied[name] })
 			locked.Selectors = append(locked.Selectors, selector)
@@ -174,7 +175,8 @@ func (e *extractor) copyDomains() {
 
 // copyRegisters copies each register that has a row for the chosen domains, without its other rows.
 func (e *extractor) copyRegisters() {
-	needed, deletions := map[*corpus.Document]bool{}, map[*corpus.Document][]diag.Edit{}
+	needed := map[*corpus.Document]bool{}
+	deletions := map[*corpus.Document][]diag.Edit{}
 	keepIf := func(keep bool, d *corpus.Document, row source.Span) {
 		if keep {
 			needed[d] = true
@@ -244,7 +246,8 @@ func (e *extractor) copyAssets() error {
 
 // recordOmitted lists the names that weren't copied, with their pages in the site of the source.
 func (e *extractor) recordOmitted() {
-	c, pages := e.Corpus, routes.Assign(e.Corpus)
+	c := e.Corpus
+	pages := routes.Assign(e.Corpus)
 	omit := func(name, page string) { e.Lock.Omitted[strings.TrimSuffix(lockfile.SourcePath(name), ".md")] = page }
 	if c.Import != nil {
 		e.Lock.OmittedDomains = append(e.Lock.OmittedDomains, c.Import.OmittedDomains...)

@@ -24,7 +24,8 @@ func excludeFromPrettier(root fs.FS) []source.Change {
 	if err != nil || !usesPrettier(root) || ignoresCopy.Match(old) {
 		return nil
 	}
-	text, newline := string(old), "\n"
+	text := string(old)
+	newline := "\n"
 	if bytes.Contains(old, []byte("\r\n")) {
 		newline = "\r\n"
 	}

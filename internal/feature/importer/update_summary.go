@@ -45,9 +45,13 @@ func Describe(before, after *corpus.Corpus, color term.Color) string {
 func compareImports(before, after *corpus.Corpus) *changes.Diff {
 	diff := changes.Compare(before.ImportedPart(), after.ImportedPart())
 	diff.Changes = slices.DeleteFunc(diff.Changes, func(c *changes.Change) bool {
-		side, own, other := c.After, after, before
+		side := c.After
+		own := after
+		other := before
 		if side == nil {
-			side, own, other = c.Before, before, after
+			side = c.Before
+			own = before
+			other = after
 		}
 		name := lockfile.SourcePath(side.Path)
 		isRule := own.Document(side.Path).Domain != nil || c.Kind == changes.Core || c.Kind == changes.AntiPattern
@@ -92,7 +96,8 @@ func changedScopes(before, after *corpus.Corpus) (lines []string) {
 func changedExceptions(before, after *corpus.Corpus) (lines []string) {
 	old := review.NewRuleSet(before).Exceptions
 	for i, e := range review.NewRuleSet(after).Exceptions {
-		was, what := old[i].Target, "has changed"
+		was := old[i].Target
+		what := "has changed"
 		switch {
 		case was.ID == "":
 			continue

@@ -62,7 +62,8 @@ func RowLabel(line string) string { return computedCells.ReplaceAllString(line, 
 // Totals counts the rows of the principles matrix: "190 mappings in 19 domains". Blocks don't
 // contain totals, because any two branches that add a principle would both change them.
 func Totals(c *corpus.Corpus) string {
-	domains, mappings := collection(c, false), 0
+	domains := collection(c, false)
+	mappings := 0
 	for _, d := range domains {
 		mappings += len(d.Principles)
 	}
@@ -214,7 +215,8 @@ func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 				counts[n]++
 			}
 		}
-		rows, written := 0, 0
+		rows := 0
+		written := 0
 		for _, doc := range d.Documents {
 			stated := len(doc.Violations())
 			rows += stated

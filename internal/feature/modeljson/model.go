@@ -241,7 +241,8 @@ func modelWithoutLists(c *corpus.Corpus) *Model {
 
 // referencesOf returns the references of a document, and adds its mentions to the model.
 func (m *Model) referencesOf(d *corpus.Document) []ReferenceModel {
-	out, count := make([]ReferenceModel, 0, len(d.References)), Mentioned{}
+	out := make([]ReferenceModel, 0, len(d.References))
+	count := Mentioned{}
 	for _, ref := range d.References {
 		if ref.Link == nil || ref.Link.Kind != parse.DefinitionLink {
 			out = append(out, referenceModel(ref))
@@ -298,7 +299,8 @@ func documentModel(c *corpus.Corpus, d *corpus.Document) DocumentModel {
 		if h.Base != nil {
 			out.DerivesFrom = h.Base.Text
 		}
-		out.AppliesPrimarily, out.AppliesAlso = names(h.Primary), names(h.Also)
+		out.AppliesPrimarily = names(h.Primary)
+		out.AppliesAlso = names(h.Also)
 		for _, l := range h.CrossLinks {
 			out.CrossLinks = append(out.CrossLinks, l.Mention.Text)
 		}

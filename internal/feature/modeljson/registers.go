@@ -9,7 +9,8 @@ func antiPatternModels(c *corpus.Corpus) []AntiPatternModel {
 	out := []AntiPatternModel{}
 	for _, a := range c.AntiPatterns {
 		m := AntiPatternModel{ID: a.ID, Registered: true, Summary: a.Summary, Uses: places(c.Uses(a.ID))}
-		m.Breaches, m.Compounds = referenceTexts(a.Breaches), referenceTexts(a.Compounds)
+		m.Breaches = referenceTexts(a.Breaches)
+		m.Compounds = referenceTexts(a.Compounds)
 		if a.Home != nil {
 			m.Document = a.Home.Path
 		}

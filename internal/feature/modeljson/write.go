@@ -14,7 +14,8 @@ import (
 // WriteModel streams the model and its URLs as JSON, because the references are larger than the
 // corpus itself.
 func WriteModel(ctx context.Context, c *corpus.Corpus, w io.Writer, urls any) error {
-	m, out := modelWithoutLists(c), bufio.NewWriter(w)
+	m := modelWithoutLists(c)
+	out := bufio.NewWriter(w)
 	var documents [][]byte
 	out.WriteString(`{"references":[`)
 	comma := ""
@@ -42,7 +43,8 @@ func WriteModel(ctx context.Context, c *corpus.Corpus, w io.Writer, urls any) er
 		}
 		out.Write(document)
 	}
-	m.Documents, m.References = nil, nil
+	m.Documents = nil
+	m.References = nil
 	rest, err := json.Marshal(struct {
 		*Model
 		URLs any `json:"urls"`

@@ -142,6 +142,7 @@ func traceRowOffset(d *corpus.Document, t *corpus.Table, previous *corpus.Princi
 
 // insertRow adds a row with one filled cell after the line that ends at an offset.
 func (p *Plan) insertRow(t *corpus.Table, offset int, column, text string) {
-	file, cells := t.Document.File, map[int]string{t.Column(column): text}
+	file := t.Document.File
+	cells := map[int]string{t.Column(column): text}
 	p.replace(file, between(offset, offset), "\n"+rowText(file, t.Table, func(i int) string { return cells[i] }))
 }

@@ -55,7 +55,8 @@ func (p *Plan) move(from, to string) error {
 	row := corpus.FormerName{Former: anchorName(from, ""), Now: anchorName(to, "")}
 	if info.IsDir() {
 		p.folders[from] = to
-		row.Former.Path, row.Now.Path = from+"/", to+"/"
+		row.Former.Path = from + "/"
+		row.Now.Path = to + "/"
 	}
 	if info.IsDir() || p.corpus.Document(from) != nil {
 		p.rows = append(p.rows, row)
@@ -96,7 +97,8 @@ func (p *Plan) hasFiles(name string) (found bool) {
 		return err == nil
 	}
 	_ = fs.WalkDir(p.files, name, func(_ string, entry fs.DirEntry, err error) error {
-		if found = err != nil || (!entry.IsDir() && !safefs.IsTempFile(entry.Name())); found {
+		found = err != nil || (!entry.IsDir() && !safefs.IsTempFile(entry.Name()))
+		if found {
 			return fs.SkipAll
 		}
 		return nil
@@ -188,7 +190,8 @@ func (p *Plan) rewriteConfig(from, to string) {
 		file = earlier[0].File
 	}
 	for _, at := range wordOffsets(file.Text, from) {
-		before, after := file.Text[file.LineSpan(file.Line(at)).Start:at], file.From(at+len(from))
+		before := file.Text[file.LineSpan(file.Line(at)).Start:at]
+		after := file.From(at + len(from))
 		word := from + after[:strings.IndexAny(after+"\n", " \n,]\"'")]
 		isPath := strings.ContainsAny(word, "/.") && filetree.InFolder(word, from) && !strings.HasSuffix(before, "/")
 		isRule := strings.HasSuffix(word, ":") || strings.HasSuffix(before, "rule: ")

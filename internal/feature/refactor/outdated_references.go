@@ -41,7 +41,8 @@ func OutdatedReferences(c *corpus.Corpus, d *corpus.Document) (found []Outdated)
 		for _, name := range possibleNames(c, ref) {
 			now, row := c.Successor(name)
 			if row != nil && (now.IsZero() || c.Exists(now)) {
-				title, unsure := titles[ref.Mention], ref.Alternative != nil
+				title := titles[ref.Mention]
+				unsure := ref.Alternative != nil
 				if isMerged := row.Former.Kind == corpus.PrincipleName; isMerged && title == nil && ref.Kind == corpus.ToPrinciple && !ref.Mention.EndsSentence() {
 					title = corpus.TitleCaseAfter(ref.Mention)
 					unsure = unsure || title != nil
@@ -91,7 +92,9 @@ var principleAnchor = regexp.MustCompile(`^(?:p|[a-z]+-)\d+\b`)
 
 // successorEdits rewrites a reference. title is the title after a number, or nil.
 func successorEdits(c *corpus.Corpus, ref *corpus.Reference, former, now corpus.Name, title *corpus.CitedTitle) []diag.Edit {
-	file, m, principle := ref.From.File, ref.Mention, c.PrincipleNamed(now)
+	file := ref.From.File
+	m := ref.Mention
+	principle := c.PrincipleNamed(now)
 	switch {
 	case now.Kind != former.Kind:
 		return nil
@@ -173,7 +176,8 @@ func (p *Plan) followEdits(before *corpus.Corpus, ref *corpus.Reference) []diag.
 
 // followAnnotation updates a link to a heading that has kept its title, but has another annotation.
 func (p *Plan) followAnnotation(ref *corpus.Reference) []diag.Edit {
-	old, d := headingAt(ref.Target, ref.Anchor), p.corpus.Document(ref.Path)
+	old := headingAt(ref.Target, ref.Anchor)
+	d := p.corpus.Document(ref.Path)
 	if old == nil || d == nil || !hasDestination(ref) || headingAt(d, ref.Anchor) != nil {
 		return nil
 	}

@@ -173,7 +173,8 @@ func (p *Plan) changes() []source.Change {
 	for _, deletion := range p.movedData {
 		creation := source.Change{Path: p.Moves[deletion.Path], New: deletion.Old, Mode: deletion.Mode}
 		if change, ok := edited[deletion.Path]; ok {
-			deletion.Old, creation.New = change.Old, change.New
+			deletion.Old = change.Old
+			creation.New = change.New
 		}
 		edited[deletion.Path], edited[creation.Path] = deletion, creation
 	}

@@ -214,7 +214,8 @@ func (p *Plan) renameHeading(d *corpus.Document, anchor, title string) error {
 			return p.retitle(d, def, title)
 		}
 	}
-	if title, err = cleanTitle(title); err != nil {
+	title, err = cleanTitle(title)
+	if err != nil {
 		return err
 	}
 	if !headingNumber.MatchString(title) {

@@ -41,7 +41,8 @@ func Retire(name, why, into string) Operation {
 			row.Now = c.NameOf(successor)
 			p.summarize("merged %s into %s", row.Former, row.Now)
 		}
-		if p.rows = append(p.rows, row); old == nil {
+		p.rows = append(p.rows, row)
+		if old == nil {
 			return nil
 		}
 		return p.retire(old, successor)
@@ -135,7 +136,8 @@ func (p *Plan) merge(old, successor *corpus.Principle) error {
 }
 
 func boundsRange(ref *corpus.Reference) bool {
-	m, all := ref.Mention, ref.From.Mentions
+	m := ref.Mention
+	all := ref.From.Mentions
 	if m == nil {
 		return false
 	}
@@ -195,8 +197,10 @@ func listEntry(ref *corpus.Reference) (start, end int) {
 	if _, inLink := m.Block.Prose.InLink(m.Start); inLink || m.Kind != parse.PrincipleMention {
 		return 0, 0
 	}
-	start, end = m.End-len(ref.Text), citationEnd(ref)
-	before, after := m.Block.Prose.Text[:start], m.Block.Prose.Text[end:]
+	start = m.End - len(ref.Text)
+	end = citationEnd(ref)
+	before := m.Block.Prose.Text[:start]
+	after := m.Block.Prose.Text[end:]
 	if next := nextInList(ref); next != nil {
 		return m.Start, next.Mention.Start // the next number may need the name of the domain
 	}

@@ -27,7 +27,8 @@ func (p *Plan) rewriteNavigation() {
 }
 
 func (p *Plan) rewriteNavList(l *nav.List) {
-	file, earlier := l.File, p.edits[l.File.Path]
+	file := l.File
+	earlier := p.edits[l.File.Path]
 	if len(earlier) > 0 {
 		file = earlier[0].File
 	}

@@ -118,9 +118,11 @@ func destinationSpans(ref *corpus.Reference) (pathSpan, fragment source.Span) {
 		}
 		return pathSpan, fragment
 	}
-	start, text := ref.Link.Span.Start, ref.From.File.Slice(ref.Link.Span)
+	start := ref.Link.Span.Start
+	text := ref.From.File.Slice(ref.Link.Span)
 	if strings.HasPrefix(text, "<") {
-		start, text = start+1, strings.Trim(text, "<>")
+		start = start + 1
+		text = strings.Trim(text, "<>")
 	}
 	text, _, _ = strings.Cut(text, ":~:")
 	if at := strings.IndexByte(text, '#'); at >= 0 {
@@ -147,7 +149,8 @@ func pathEdits(ref *corpus.Reference, r relocation) []diag.Edit {
 	if decoded, err := url.PathUnescape(written); err == nil && ref.Link != nil {
 		written = decoded
 	}
-	if r.isLink = ref.Link != nil; !r.isLink {
+	r.isLink = ref.Link != nil
+	if !r.isLink {
 		written = ref.Mention.Path
 	}
 	now := written

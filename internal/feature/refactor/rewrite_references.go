@@ -87,7 +87,8 @@ func linkedPrinciple(ref *corpus.Reference) *corpus.Principle {
 }
 
 func (p *Plan) rewriteMention(ref *corpus.Reference) {
-	m, file := ref.Mention, ref.From.File
+	m := ref.Mention
+	file := ref.From.File
 	switch qualifier := cmp.Or(m.Pattern, m.Section); {
 	case ref.AntiPattern != nil && p.ids[ref.AntiPattern.ID] != "":
 		p.replace(file, m.Block.Prose.Span(m.Start, m.End), p.ids[ref.AntiPattern.ID])
@@ -122,7 +123,8 @@ func (p *Plan) rewriteCitation(ref *corpus.Reference) {
 // titleSpan returns the place at which a citation repeats the title of its definition. It is empty
 // for similar words, which may be prose, and for another principle's title, whose number may be wrong.
 func titleSpan(ref *corpus.Reference, def *parse.Definition) source.Span {
-	m, claim := ref.Mention, ref.CitedTitle()
+	m := ref.Mention
+	claim := ref.CitedTitle()
 	_, inLink := m.Block.Prose.InLink(m.Start)
 	switch {
 	case m.Title() != "" && !corpus.NearTitle(m.Title(), def.Title), claim != nil && claim.Of != def.Number:
@@ -146,7 +148,8 @@ func titleEdits(ref *corpus.Reference, span source.Span, title string) []diag.Ed
 }
 
 func domainEdit(ref *corpus.Reference, name string) diag.Edit {
-	file, span := ref.From.File, ref.CitationSpans().Domain
+	file := ref.From.File
+	span := ref.CitationSpans().Domain
 	return replaceWords(file, span, spellLike(file.Slice(span), name))
 }
 
@@ -161,7 +164,9 @@ func spellLike(old, name string) string {
 
 // redirectEdits makes a citation name another principle. title is the title that it states now, if any.
 func redirectEdits(ref *corpus.Reference, title source.Span, to *corpus.Principle) []diag.Edit {
-	file, spans, number := ref.From.File, ref.CitationSpans(), to.ID()
+	file := ref.From.File
+	spans := ref.CitationSpans()
+	number := to.ID()
 	edits := titleEdits(ref, title, to.Title)
 	changesDomain := ref.Domain == nil || ref.Domain.Path != to.Domain.Path
 	switch {
@@ -181,7 +186,8 @@ func redirectEdits(ref *corpus.Reference, title source.Span, to *corpus.Principl
 
 // nextInList returns the citation of another principle that would inherit the domain of ref, or nil.
 func nextInList(ref *corpus.Reference) *corpus.Reference {
-	d, m := ref.From, ref.Mention
+	d := ref.From
+	m := ref.Mention
 	if m.Index+1 == len(d.Mentions) || d.Mentions[m.Index+1].Block != m.Block {
 		return nil
 	}
@@ -197,7 +203,9 @@ func nextInList(ref *corpus.Reference) *corpus.Reference {
 
 // rewriteLinkText updates the text of a link if it is the title or the path of the link's target.
 func (p *Plan) rewriteLinkText(b *parse.Block, text parse.Inline, ref *corpus.Reference) {
-	file, span, old := ref.From.File, b.Prose.Span(text.Start, text.End), b.Prose.Text[text.Start:text.End]
+	file := ref.From.File
+	span := b.Prose.Span(text.Start, text.End)
+	old := b.Prose.Text[text.Start:text.End]
 	if isLabel := ref.Link.Definition != nil && ref.Link.Span.Start < span.End; isLabel || old == "" {
 		return
 	}
@@ -257,7 +265,8 @@ func (p *Plan) newLocation(ref *corpus.Reference) corpus.Name {
 	name := anchorName(ref.Path, ref.Anchor)
 	if old := linkedPrinciple(ref); p.successors[old] != nil {
 		successor := p.successors[old]
-		if name = anchorName(successor.Document.Path, successor.Section.Anchor); ref.Anchor == old.Anchor() {
+		name = anchorName(successor.Document.Path, successor.Section.Anchor)
+		if ref.Anchor == old.Anchor() {
 			name.Anchor = successor.Anchor()
 		}
 	}

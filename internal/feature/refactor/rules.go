@@ -23,7 +23,8 @@ func formerInvalidRow(p *check.Pass) {
 // invalidFormerName returns the finding for a row, or nil.
 func invalidFormerName(c *corpus.Corpus, f *corpus.FormerName, repeated bool) *diag.Diagnostic {
 	const forms = "write a principle such as “errors P5”, a path from the root, or an id; a folder ends with a slash"
-	former, successor := f.Row.Cells[0], f.Row.Cell("now")
+	former := f.Row.Cells[0]
+	successor := f.Row.Cell("now")
 	atFormer := diag.At(f.Document.File, rules.CellSpan(former), f.Former.String())
 	atSuccessor := diag.At(f.Document.File, rules.CellSpan(successor), f.Former.String())
 	now, last := c.Successor(f.Former)

@@ -131,7 +131,8 @@ func unwrap(file *source.File) (text string, offsetInFile func(int) int) {
 	for n := range file.Lines() {
 		span := file.LineSpan(n + 1)
 		line := strings.TrimLeft(file.Slice(span), " \t>#/*-")
-		starts, shifts = append(starts, b.Len()), append(shifts, span.End-len(line)-b.Len())
+		starts = append(starts, b.Len())
+		shifts = append(shifts, span.End-len(line)-b.Len())
 		b.WriteString(line + " ")
 	}
 	return b.String(), func(at int) int {
@@ -216,7 +217,8 @@ func wordOffsets(text, phrase string) (offsets []int) {
 func excerptAt(file *source.File, at int) Place {
 	const before, after = 25, 50 // bytes
 	line := file.LineSpan(file.Line(at))
-	left, right := file.Slice(between(max(line.Start, at-before), at)), file.Slice(between(at, min(line.End, at+after)))
+	left := file.Slice(between(max(line.Start, at-before), at))
+	right := file.Slice(between(at, min(line.End, at+after)))
 	if at-before > line.Start {
 		left = "…" + left[max(0, strings.IndexByte(left, ' ')):]
 	}

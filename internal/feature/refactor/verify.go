@@ -105,7 +105,8 @@ func (p *Plan) brokenReferences(old, now *corpus.Document) (broken []Place) {
 		if !hasTarget(ref) || p.isReplaced(ref) || p.uncertainHeading(ref) != nil {
 			continue
 		}
-		want, span := p.intendedTarget(ref), offsets.span(ref.Span)
+		want := p.intendedTarget(ref)
+		span := offsets.span(ref.Span)
 		if isFileName := ref.Mention != nil && ref.Mention.Path != "" && !strings.Contains(want.name.Path, "/"); isFileName {
 			continue // `a.md` is right, but only a path with a slash counts as a reference
 		}

@@ -145,7 +145,8 @@ func (l *Plan) Closing(b Block) (*Phase, Block) {
 // met requirements from another block, and also any value that the plan doesn't have.
 func (l *Plan) block(p *Phase, other Block) Block {
 	known := func(value, name string) string { return field(name, cmp.Or(value, other.value(name), "VALUE")) }
-	role, tag := l.State.Role, p.Tag
+	role := l.State.Role
+	tag := p.Tag
 	if p.Place != l.State.place {
 		role = cmp.Or(other.value("phase_role:"), role) // phase.json has the role of another phase
 	}
@@ -153,7 +154,8 @@ func (l *Plan) block(p *Phase, other Block) Block {
 		tag = fmt.Sprintf("%s.%d", l.State.TagBase, p.Place.Phase)
 	}
 	open := other.ids("partial:")
-	covered, partial := l.withoutPhase(other.ids("covered:")), l.withoutPhase(open)
+	covered := l.withoutPhase(other.ids("covered:"))
+	partial := l.withoutPhase(open)
 	for _, r := range l.RequirementsOf(p) {
 		if !r.Met() && slices.Contains(open, r.ID) {
 			partial = append(partial, r.ID)
@@ -162,7 +164,8 @@ func (l *Plan) block(p *Phase, other Block) Block {
 		}
 	}
 	b := Block{blockBegin, known(l.State.Project, "project:"), fmt.Sprintf("phase: %d", p.Place.Phase), "milestone: " + p.Version(), "status: complete", known(role, "phase_role:")}
-	if tag = cmp.Or(tag, other.value("phase_tag:")); tag != "" {
+	tag = cmp.Or(tag, other.value("phase_tag:"))
+	if tag != "" {
 		b = append(b, "phase_tag: "+tag)
 	}
 	return append(b, "requirements:", "  covered: "+brackets(covered), "  partial: "+brackets(partial), blockEnd)

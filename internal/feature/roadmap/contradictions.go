@@ -30,7 +30,8 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		phase *Phase
 		path  string
 	}
-	first, spans := map[string]*Phase{}, map[delivery]source.Span{}
+	first := map[string]*Phase{}
+	spans := map[delivery]source.Span{}
 	for _, phase := range l.Phases {
 		for _, d := range phase.Deliverables {
 			spans[delivery{phase, d.Path}] = d.Span
@@ -40,7 +41,8 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		}
 	}
 	for _, row := range m.Rows {
-		delivered, stated := first[row.Path], l.Phase(row.Since)
+		delivered := first[row.Path]
+		stated := l.Phase(row.Since)
 		if delivered == nil || rules.SameSince(row.SinceText, delivered.ID) {
 			continue
 		}
@@ -64,15 +66,18 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 // undeliveredDocuments reports documents that the roadmap leaves out, although their completed phase
 // lists the other files of their domain.
 func undeliveredDocuments(p *check.Pass, m *corpus.Manifest, l *Plan) {
-	listed, folders := map[string]bool{}, map[[2]string]bool{}
+	listed := map[string]bool{}
+	folders := map[[2]string]bool{}
 	for _, phase := range l.Phases {
 		checkable := phase.Done() && len(phase.Missing()) == 0
 		for _, d := range phase.Deliverables {
-			listed[d.Path], folders[[2]string{phase.ID, path.Dir(d.Path)}] = true, checkable
+			listed[d.Path] = true
+			folders[[2]string{phase.ID, path.Dir(d.Path)}] = checkable
 		}
 	}
 	for _, row := range m.Rows {
-		phase, dir := l.Phase(row.Since), path.Dir(row.Path)
+		phase := l.Phase(row.Since)
+		dir := path.Dir(row.Path)
 		omitted := row.Exists && p.Corpus.InCollection(row.Path) && !listed[row.Path] && !listed[dir]
 		if omitted && phase != nil && folders[[2]string{phase.ID, dir}] {
 			found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).

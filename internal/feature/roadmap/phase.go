@@ -109,7 +109,8 @@ func (l *Plan) readPhases() {
 		}
 		for _, cell := range row.Cells {
 			if at := tagText.FindStringSubmatchIndex(cell.Prose.Text); at != nil && p.Tag == "" {
-				p.Tag, p.TagSpan = cell.Prose.Text[at[2]:at[3]], cell.Prose.Span(at[2], at[3])
+				p.Tag = cell.Prose.Text[at[2]:at[3]]
+				p.TagSpan = cell.Prose.Span(at[2], at[3])
 			}
 		}
 		if cell := row.Cell("key deliverables"); cell != nil {

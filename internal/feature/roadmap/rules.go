@@ -26,7 +26,8 @@ func roadmapUncoveredRequirement(p *check.Pass) {
 	naming := map[*Phase]bool{}
 	for _, phase := range l.Phases {
 		for _, r := range phase.Requirements {
-			named[r.ID], naming[phase] = true, true
+			named[r.ID] = true
+			naming[phase] = true
 		}
 	}
 	reported := map[*corpus.Entry]bool{} // one entry can be a range of ids
@@ -72,7 +73,8 @@ func uncovered(l *Plan, r *Requirement, unnamed bool) *diag.Diagnostic {
 // roadmapUnknownPhase compares each Since with the roadmap. The roadmap may leave out phases before
 // its first one, and the milestones of planned documents.
 func roadmapUnknownPhase(p *check.Pass) {
-	l, m := check.Shared(p, Read), p.Corpus.Manifest
+	l := check.Shared(p, Read)
+	m := p.Corpus.Manifest
 	if m == nil || len(l.Phases) == 0 {
 		return
 	}

@@ -38,13 +38,17 @@ func (l *Plan) checkRow(p *Phase) *diag.Diagnostic {
 	f := &diag.Diagnostic{File: l.Roadmap.File}
 	switch first := l.Phase(p.Place); {
 	case first != p:
-		f.Target, f.Span, f.Message = "phase", p.NumberSpan, p.ID+" has two rows"
+		f.Target = "phase"
+		f.Span = p.NumberSpan
+		f.Message = p.ID + " has two rows"
 		f.Help("remove or renumber one of the rows").See(l.Roadmap.File, first.NumberSpan, "the first row")
 	case !slices.Contains(Statuses, p.Status):
-		f.Target, f.Span = "status", p.StatusSpan
+		f.Target = "status"
+		f.Span = p.StatusSpan
 		f.Say("unknown status “%s” for %s", p.Status, p.ID).Help("use %s", plaintext.List(Statuses, "or"))
 	case p.Tag != "" && !strings.HasSuffix(p.Tag, fmt.Sprintf(".%d", p.Place.Phase)):
-		f.Target, f.Span = "phase_tag", p.TagSpan
+		f.Target = "phase_tag"
+		f.Span = p.TagSpan
 		f.Say("the tag of %s is %s, but it must end in .%d", p.ID, p.Tag, p.Place.Phase).Help("correct the tag")
 	default:
 		return nil
@@ -54,10 +58,12 @@ func (l *Plan) checkRow(p *Phase) *diag.Diagnostic {
 
 // stateConflicts compares phases with phase.json.
 func (l *Plan) stateConflicts(phases []*Phase) []*diag.Diagnostic {
-	s, next := l.State, l.next()
+	s := l.State
+	next := l.next()
 	var out []*diag.Diagnostic
 	for _, p := range phases {
-		order, together := p.Place.Compare(s.place), p.Version() == s.Milestone
+		order := p.Place.Compare(s.place)
+		together := p.Version() == s.Milestone
 		f := diag.At(l.Roadmap.File, p.StatusSpan, "status").See(s.File, s.Span("phase"), "the current phase")
 		f.Say("%s is %s in the roadmap, but %s is at %s (%s)", p.ID, p.Status, s.File.Path, s.ID(), s.Stage)
 		switch {

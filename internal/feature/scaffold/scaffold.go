@@ -59,7 +59,8 @@ func draftDomain(cfg *config.Config, folder, title string, titles []string) (sou
 		Principles, Names []string
 	}{Title: title}
 	if len(titles) == 0 {
-		data.Principles, data.Names = []string{"P1."}, []string{"P1"}
+		data.Principles = []string{"P1."}
+		data.Names = []string{"P1"}
 	}
 	for i, t := range titles {
 		data.Principles = append(data.Principles, fmt.Sprintf("P%d. %s", i+1, t))

@@ -71,7 +71,8 @@ func (o *agentsSyncOptions) run(ctx context.Context, _ []string) error {
 	o.warnUnread(s)
 	project := s.Workspace()
 	if o.root != "" {
-		if project, err = o.openWorkspace(workspace.Options{Dir: "."}); err != nil {
+		project, err = o.openWorkspace(workspace.Options{Dir: "."})
+		if err != nil {
 			return err
 		}
 		defer project.Close()

@@ -62,7 +62,8 @@ func (o *baselineOptions) runWrite(ctx context.Context, _ []string) error {
 	o.notes(s.ScopeNotes())
 	var old []byte
 	if o.file != "" { // it may be a pipe, so the workspace must not read it
-		if old, err = workspace.ReadOutput(o.file); err != nil {
+		old, err = workspace.ReadOutput(o.file)
+		if err != nil {
 			return err
 		}
 	}
@@ -72,7 +73,8 @@ func (o *baselineOptions) runWrite(ctx context.Context, _ []string) error {
 	}
 	o.warnUnread(s) // after the check, which has parsed every document
 	if o.file != "" {
-		update.Path, update.Old = o.file, old
+		update.Path = o.file
+		update.Old = old
 	}
 	return o.save(s, update)
 }

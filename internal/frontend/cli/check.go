@@ -86,7 +86,8 @@ func (o *checkOptions) run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	if o.Paths, err = o.resolvePaths(s, args); err != nil {
+	o.Paths, err = o.resolvePaths(s, args)
+	if err != nil {
 		return err
 	}
 	prefix := s.Workspace().RepositoryPrefix()

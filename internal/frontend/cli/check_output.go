@@ -38,7 +38,8 @@ func (o *checkOptions) parseOutputs() ([]outputFile, error) {
 		if err := cmp.Or(oneOf("the format of --output", format, report.Formats()), workspace.CheckOutputPath(file)); err != nil {
 			return nil, err
 		}
-		out, formats[full] = append(out, outputFile{format, file}), format
+		out = append(out, outputFile{format, file})
+		formats[full] = format
 	}
 	return out, nil
 }
@@ -50,11 +51,13 @@ func formatsOf(outputs []outputFile) []string {
 // write prints the findings and writes the files of --output.
 func (o *checkOptions) write(findings *report.Findings, outputs []outputFile, prefix string) error {
 	infos := o.showsInfos()
-	stream, options := o.env.out, report.Options{Prefix: prefix, Infos: infos}
+	stream := o.env.out
+	options := report.Options{Prefix: prefix, Infos: infos}
 	if o.dryRun {
 		stream = o.env.err // stdout has the diff, which other programs read
 	} else {
-		options.Color, options.Wrap = o.useColor(), o.env.stdoutTTY
+		options.Color = o.useColor()
+		options.Wrap = o.env.stdoutTTY
 	}
 	var text bytes.Buffer
 	if o.statistics {

@@ -52,7 +52,8 @@ func (o *configOptions) run(ctx context.Context, _ []string) error {
 	if err != nil {
 		return err
 	}
-	values, width := withLinkDefaults(cfg, generators), 0
+	values := withLinkDefaults(cfg, generators)
+	width := 0
 	if o.format == "json" {
 		return o.printJSON(settingsJSON(values))
 	}

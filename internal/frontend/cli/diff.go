@@ -39,9 +39,11 @@ func (o *diffOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer s.Workspace().Close()
-	sides, names := [2]*workspace.Snapshot{1: s}, [2]string{1: "the working tree"}
+	sides := [2]*workspace.Snapshot{1: s}
+	names := [2]string{1: "the working tree"}
 	for i, rev := range args {
-		if sides[i], err = s.AtRevision(ctx, rev); err != nil {
+		sides[i], err = s.AtRevision(ctx, rev)
+		if err != nil {
 			return err
 		}
 		names[i] = rev

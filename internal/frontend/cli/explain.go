@@ -41,7 +41,8 @@ word, lists the principles and violations about it.`,
 func (o *explainOptions) run(ctx context.Context, args []string) error {
 	var s *workspace.Snapshot
 	text, err := explain.Lookup(workspace.Rules(), strings.Join(args, " "), explain.Options{}, func() (_ *corpus.Corpus, err error) {
-		if s, err = o.loadModel(ctx); err != nil {
+		s, err = o.loadModel(ctx)
+		if err != nil {
 			return nil, err
 		}
 		return s.Corpus(), nil

@@ -28,7 +28,8 @@ const noCorpus = "no corpus"
 func finish(c *cobra.Command) {
 	c.Long = strings.TrimSpace(c.Short + ".\n\n" + strings.TrimSpace(c.Long))
 	if c.RunE == nil { // a group of commands
-		c.Args, c.RunE = cobra.NoArgs, func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
+		c.Args = cobra.NoArgs
+		c.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	}
 	if args := c.Args; args != nil {
 		c.Args = func(cmd *cobra.Command, given []string) error {
@@ -110,7 +111,8 @@ func finishCompletion(root *cobra.Command) {
 		if c.Name() != "completion" {
 			continue
 		}
-		c.Short, c.Long = "Print a completion script for your shell", "To see how to load the script, run \"atelier completion SHELL --help\"."
+		c.Short = "Print a completion script for your shell"
+		c.Long = "To see how to load the script, run \"atelier completion SHELL --help\"."
 		c.Example = "  source <(atelier completion bash)"
 		for _, shell := range c.Commands() {
 			_, shell.Long, _ = strings.Cut(shell.Long, "\n\n") // after a sentence that repeats the summary

@@ -139,9 +139,11 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	checked, skipped := w.Dir(), cfg.Corpora
+	checked := w.Dir()
+	skipped := cfg.Corpora
 	if dir == "" && cfg.File == "" && len(skipped) == 1 { // the only folder that is set up for atelier
-		checked, skipped = filepath.Join(checked, skipped[0]), nil
+		checked = filepath.Join(checked, skipped[0])
+		skipped = nil
 	}
 	top, folder := workspace.RepositoryOf(checked)
 	if top == "" {

@@ -13,7 +13,9 @@ import (
 
 // openWorkspace opens a workspace with the global flags. The caller closes it.
 func (a *app) openWorkspace(o workspace.Options) (*workspace.Workspace, error) {
-	o.Dir, o.ConfigFile, o.Warnf = cmp.Or(o.Dir, a.root), a.config, a.warn
+	o.Dir = cmp.Or(o.Dir, a.root)
+	o.ConfigFile = a.config
+	o.Warnf = a.warn
 	o.Today = a.today.date
 	return workspace.Open(o)
 }

@@ -53,7 +53,9 @@ func (o *phaseStatusOptions) run(ctx context.Context, _ []string) error {
 // statusText formats the roadmap for a terminal.
 func statusText(l *roadmap.Plan, color term.Color) string {
 	var b strings.Builder
-	names, tagged, milestone := 0, false, ""
+	names := 0
+	tagged := false
+	milestone := ""
 	for _, p := range l.Phases {
 		names = max(names, len([]rune(p.Name)))
 		tagged = tagged || p.Tag != ""
@@ -70,7 +72,8 @@ func statusText(l *roadmap.Plan, color term.Color) string {
 		if tagged {
 			tag = fmt.Sprintf("%-8s  ", cmp.Or(p.Tag, "–"))
 		}
-		missing, requirements := p.Missing(), l.RequirementsOf(p)
+		missing := p.Missing()
+		requirements := l.RequirementsOf(p)
 		open := xslices.Filter(requirements, func(r *roadmap.Requirement) bool { return !r.Met() })
 		fmt.Fprintf(&b, "  P%-3d %-*s  %-8s  %s%d of %d deliverables, %d of %d requirements\n", p.Place.Phase, names, p.Name, p.Status, tag,
 			len(p.Deliverables)-len(missing), len(p.Deliverables), len(requirements)-len(open), len(requirements))

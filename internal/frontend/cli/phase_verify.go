@@ -111,14 +111,16 @@ func (o *phaseVerifyOptions) readMessage(ctx context.Context, name string) (*sou
 		data, err := repository.Message(ctx, "HEAD")
 		return source.NewFile("HEAD", data), err
 	}
-	in, shown := o.env.stdin, "message"
+	in := o.env.stdin
+	shown := "message"
 	if name != "-" {
 		file, err := os.Open(name)
 		if err != nil {
 			return nil, fmt.Errorf("cannot read the message: %w", err)
 		}
 		defer file.Close()
-		in, shown = file, name
+		in = file
+		shown = name
 	}
 	data, err := io.ReadAll(io.LimitReader(in, maxMessage+1))
 	switch {

@@ -147,7 +147,8 @@ func (o *refactorOptions) plan(ctx context.Context, w *workspace.Workspace, buil
 	if err != nil {
 		return nil, err
 	}
-	if o.warnUnread(s); !o.dryRun {
+	o.warnUnread(s)
+	if !o.dryRun {
 		s.RecoverWrites()
 	}
 	operation, err := build(s)

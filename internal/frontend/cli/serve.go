@@ -51,7 +51,8 @@ func (o *serveOptions) run(ctx context.Context, _ []string) error {
 	}
 	dir := o.root
 	if dir != "" { // the current folder may be deleted and created again
-		if dir, err = filepath.Abs(dir); err != nil {
+		dir, err = filepath.Abs(dir)
+		if err != nil {
 			return err
 		}
 	}

@@ -86,7 +86,8 @@ func (s *server) documentSymbol(ctx context.Context, p *protocol.DocumentSymbolP
 	if v == nil {
 		return nil, nil
 	}
-	outline, support := ide.Outline(v.corpus, v.document), s.client.Capabilities.TextDocument
+	outline := ide.Outline(v.corpus, v.document)
+	support := s.client.Capabilities.TextDocument
 	if support != nil && support.DocumentSymbol != nil && isTrue(support.DocumentSymbol.HierarchicalDocumentSymbolSupport) {
 		return xslices.Map(outline, toSymbolTree), nil
 	}

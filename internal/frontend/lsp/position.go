@@ -15,7 +15,8 @@ import (
 // toPosition converts a byte offset. The protocol counts lines from 0, and columns in UTF-16 code units.
 func toPosition(file *source.File, offset int) protocol.Position {
 	offset = min(max(offset, 0), file.Size())
-	line, column := file.Line(offset), 0
+	line := file.Line(offset)
+	column := 0
 	for _, r := range file.Text[file.LineSpan(line).Start:offset] {
 		column += utf16.RuneLen(r)
 	}
@@ -27,9 +28,11 @@ func toOffset(file *source.File, p protocol.Position) int {
 	if p.Line >= uint32(file.Lines()) {
 		return file.Size()
 	}
-	line, column := file.LineSpan(int(p.Line)+1), uint32(0)
+	line := file.LineSpan(int(p.Line) + 1)
+	column := uint32(0)
 	for i, r := range file.Slice(line) {
-		if column += uint32(utf16.RuneLen(r)); column > p.Character {
+		column += uint32(utf16.RuneLen(r))
+		if column > p.Character {
 			return line.Start + i
 		}
 	}

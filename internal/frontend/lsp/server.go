@@ -149,7 +149,8 @@ func typed[P any](method func(*server, context.Context, *P) (any, error)) handle
 func (s *server) dispatch(ctx context.Context, method string, params []byte) (result any, err error) {
 	defer func() {
 		if problem := recover(); problem != nil {
-			result, err = nil, jsonrpc2.Errorf(jsonrpc2.InternalError, "this is a bug in atelier: %v\n%s", problem, debug.Stack())
+			result = nil
+			err = jsonrpc2.Errorf(jsonrpc2.InternalError, "this is a bug in atelier: %v\n%s", problem, debug.Stack())
 		}
 	}()
 	switch isInitialize := method == protocol.MethodInitialize; {

@@ -22,7 +22,8 @@ func (s *server) editSupport() protocol.WorkspaceEditClientCapabilities {
 // toWorkspaceEdit converts changes to the text of files. If the editor supports versions, it can
 // reject the edit for a buffer that has changed in the meantime.
 func (s *server) toWorkspaceEdit(r *root, changes []source.Change) *protocol.WorkspaceEdit {
-	edit, support := &protocol.WorkspaceEdit{}, s.editSupport()
+	edit := &protocol.WorkspaceEdit{}
+	support := s.editSupport()
 	if !isTrue(support.DocumentChanges) && len(support.ResourceOperations) == 0 {
 		edit.Changes = map[uri.URI][]protocol.TextEdit{}
 		for _, c := range changes {
@@ -46,7 +47,8 @@ func (s *server) toWorkspaceEdit(r *root, changes []source.Change) *protocol.Wor
 
 // toTextEdits returns small edits, so that the cursor and the marks stay in place.
 func toTextEdits(c source.Change) []protocol.TextEdit {
-	before, after := source.NewFile(c.Path, c.Old), source.NewFile(c.Path, c.New)
+	before := source.NewFile(c.Path, c.Old)
+	after := source.NewFile(c.Path, c.New)
 	return xslices.Map(textdiff.Edits(before.Text, after.Text), func(e textdiff.Edit) protocol.TextEdit {
 		return protocol.TextEdit{
 			Range: toRange(before, source.Span{Start: e.Start, End: e.End}), NewText: strings.ReplaceAll(e.Text, "\n", after.LineEnd),

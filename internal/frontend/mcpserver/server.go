@@ -17,7 +17,8 @@ import (
 
 // Serve reads one request per line from in, and writes responses to out, until in or ctx ends.
 func Serve(ctx context.Context, w *workspace.Workspace, version string, in io.Reader, out io.Writer) error {
-	server, t := mcp.NewServer(&mcp.Implementation{Name: "atelier", Version: version}, nil), tools{w}
+	server := mcp.NewServer(&mcp.Implementation{Name: "atelier", Version: version}, nil)
+	t := tools{w}
 	addTool(server, "principles", "Returns this team's engineering rules. Before you finish or review a change, "+
 		"call it without ids. If you get an index, call it again with each principle that the change could breach, "+
 		"to get its whole text. Check them one by one, in addition to your usual review.", t.principles)

@@ -53,7 +53,8 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 	if err != nil {
 		return result, err
 	}
-	if result.Dir, err = s.SiteFolder(o.Dir); err != nil {
+	result.Dir, err = s.SiteFolder(o.Dir)
+	if err != nil {
 		return result, err
 	}
 	o.Progress.Begin("checking the corpus")

@@ -143,8 +143,12 @@ func (b *unitBuilder) define(u *search.Unit, sec *parse.Section) {
 	if d := b.doc.Domain; b.doc.Kind == corpus.KindFirstPrinciples {
 		for _, p := range d.Principles {
 			if p.Section == sec && !p.IsDuplicate() {
-				u.Kind, u.Label, u.Title, u.URL = search.Principle, p.ID()+" "+p.Title, p.Title, p.Anchor()+".html"
-				u.Note, u.Topic = b.s.stripClass(p), routes.PrinciplePage(p)
+				u.Kind = search.Principle
+				u.Label = p.ID() + " " + p.Title
+				u.Title = p.Title
+				u.URL = p.Anchor() + ".html"
+				u.Note = b.s.stripClass(p)
+				u.Topic = routes.PrinciplePage(p)
 				u.IDs = []string{p.ID(), d.Short + "/" + p.ID(), d.Name + "/" + p.ID(), d.Path + "/" + p.ID()}
 				if trace := p.Trace; trace != nil {
 					b.quiet[trace.Row.Cells[0]] = true
@@ -155,7 +159,10 @@ func (b *unitBuilder) define(u *search.Unit, sec *parse.Section) {
 	}
 	for _, c := range b.s.Corpus.Cores {
 		if c.Section == sec && b.s.Corpus.CoreByNumber(c.Number) == c {
-			u.Kind, u.Label, u.Title, u.URL = search.Core, c.ID()+" "+c.Title, c.Title, c.Anchor()+".html"
+			u.Kind = search.Core
+			u.Label = c.ID() + " " + c.Title
+			u.Title = c.Title
+			u.URL = c.Anchor() + ".html"
 			u.IDs = []string{c.ID(), "core/" + c.ID()}
 		}
 	}
@@ -241,9 +248,12 @@ func (b *unitBuilder) entry(e *corpus.Entry) search.Unit {
 func (b *unitBuilder) violation(v *corpus.Violation) search.Unit {
 	description, consequence := splitViolation(v.Text)
 	u := search.Unit{Kind: search.Violation, Label: plaintext.Shorten(description, labelBytes), Headings: b.headings(nil)}
-	u.Topic, u.Keywords = b.topic(v.Principles), violationName(v.Text)
+	u.Topic = b.topic(v.Principles)
+	u.Keywords = violationName(v.Text)
 	if v.ID != "" {
-		u.IDs, u.Title, u.Note = []string{v.ID}, v.ID, v.ID
+		u.IDs = []string{v.ID}
+		u.Title = v.ID
+		u.Note = v.ID
 	}
 	var breaches []string
 	var titles []string
@@ -307,7 +317,8 @@ func (s *indexer) domainOf(a *corpus.AntiPattern) string {
 // named returns the text of a block as its page shows it, with document names instead of paths.
 func (s *indexer) named(block *parse.Block, references []*corpus.Reference) string {
 	var out strings.Builder
-	text, at := block.Prose.Text, 0
+	text := block.Prose.Text
+	at := 0
 	for _, ref := range references { // in the order of the text
 		if name := s.Label(ref, source.Span{}); name != "" && ref.Mention.Start >= at {
 			out.WriteString(text[at:ref.Mention.Start] + name)
@@ -361,7 +372,8 @@ func (b *unitBuilder) text() {
 			references[ref.Mention.Block] = append(references[ref.Mention.Block], ref)
 		}
 	}
-	texts, terms := map[*search.Unit][]string{}, map[*search.Unit][]string{}
+	texts := map[*search.Unit][]string{}
+	terms := map[*search.Unit][]string{}
 	for _, block := range b.doc.Blocks {
 		if block.Kind == parse.HeadingBlock || block.Generated || b.quiet[block] {
 			continue

@@ -102,7 +102,8 @@ func run(t testing.TB, index *search.Index, request map[string]any) Output {
 	var stderr bytes.Buffer
 	// Most runs end too soon to benefit from optimization.
 	command := exec.Command(node, "--no-opt", filepath.Join(dir, "run.js"), filepath.Join(dir, "search.js"), dir)
-	command.Stdin, command.Stderr = bytes.NewReader(input), &stderr
+	command.Stdin = bytes.NewReader(input)
+	command.Stderr = &stderr
 	output, err := command.Output()
 	if err != nil {
 		t.Fatalf("node: %v\n%s", err, stderr.String())
