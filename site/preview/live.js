@@ -17,10 +17,24 @@
   var left = -patience;
   var pressed = -patience;
   var waiting = 0;
-  window.addEventListener("beforeunload", function () { left = performance.now(); });
-  window.addEventListener("pointerdown", function () { pressed = performance.now(); }, true);
+  window.addEventListener("beforeunload", function () {
+    left = performance.now();
+  });
+  window.addEventListener(
+    "pointerdown",
+    function () {
+      pressed = performance.now();
+    },
+    true,
+  );
   ["pointerup", "pointercancel"].forEach(function (name) {
-    window.addEventListener(name, function () { pressed = -patience; }, true);
+    window.addEventListener(
+      name,
+      function () {
+        pressed = -patience;
+      },
+      true,
+    );
   });
   function busy() {
     return performance.now() - Math.max(left, pressed) < patience;

@@ -64,4 +64,4 @@
     }
   }
   return faults.slice(0, 5);
-})()
+})();

@@ -20,7 +20,8 @@ function highlights(text, words) {
   for (let { 0: token, index } of text.matchAll(/[\p{L}\p{M}\p{N}]+/gu)) {
     for (const run of token.split(unspaced).filter(Boolean)) {
       if (unspaced.test(run)) {
-        for (let i = 0; i < run.length; i++) words.filter((w) => run.startsWith(w, i)).forEach((w) => add(index + i, w.length));
+        for (let i = 0; i < run.length; i++)
+          words.filter((w) => run.startsWith(w, i)).forEach((w) => add(index + i, w.length));
       } else if (words.some((w) => isFormOf(fold(run), w))) add(index, run.length);
       index += run.length;
     }
@@ -29,7 +30,8 @@ function highlights(text, words) {
 }
 
 function isFormOf(term, word) {
-  const completion = word.length > 2 && term.startsWith(word), compound = word.length > 3 && term.includes(word, 4);
+  const completion = word.length > 2 && term.startsWith(word),
+    compound = word.length > 3 && term.includes(word, 4);
   return completion || compound || stem(term) === stem(word);
 }
 
@@ -47,10 +49,15 @@ function marked(text, words) {
 // excerpt returns about 140 characters around the first match.
 function excerpt(text, words) {
   const length = 150;
-  let parts = marked(text, words), start = 0, at = parts.length > 1 ? parts[0].length : 0;
+  let parts = marked(text, words),
+    start = 0,
+    at = parts.length > 1 ? parts[0].length : 0;
   if (text.length <= length) return parts;
   if (at > 70) start = at - text.slice(at - 60, at).replace(/^\S* /, "").length;
-  let end = text.length - start > length ? start + text.slice(start, start + length).replace(/ \S{0,20}$/, "").length : text.length;
+  let end =
+    text.length - start > length
+      ? start + text.slice(start, start + length).replace(/ \S{0,20}$/, "").length
+      : text.length;
   let cut = marked(text.slice(start, end), words);
   if (start) cut.unshift("… ");
   if (end < text.length) cut.push(" …");
@@ -61,7 +68,8 @@ function excerpt(text, words) {
 function titleOf(r) {
   if (r.kind === "p" || r.kind === "c") return r.label.replace(/^\S+ /, "");
   if (r.kind !== "a") return r.label;
-  let name = r.label.replace(/-/g, " "), domain = r.where.toLowerCase() + " ";
+  let name = r.label.replace(/-/g, " "),
+    domain = r.where.toLowerCase() + " ";
   if (name.startsWith(domain)) name = name.slice(domain.length);
   return name[0].toUpperCase() + name.slice(1);
 }
@@ -76,8 +84,14 @@ function placeOf(r) {
 }
 
 function entry(r, words) {
-  let head = make("h2", {}, make("a", { href: root + r.url }, ...marked(titleOf(r), words)), make("span", { class: "where" }, placeOf(r)));
-  if (r.strip) head.append(make("span", { class: "strip " + r.strip, role: "img", "aria-label": r.strip.replace(/[po]/g, "C") }));
+  let head = make(
+    "h2",
+    {},
+    make("a", { href: root + r.url }, ...marked(titleOf(r), words)),
+    make("span", { class: "where" }, placeOf(r)),
+  );
+  if (r.strip)
+    head.append(make("span", { class: "strip " + r.strip, role: "img", "aria-label": r.strip.replace(/[po]/g, "C") }));
   let li = make("li", {}, make("i", { class: "kind " + kinds[r.kind], "aria-hidden": "true" }), head);
   if (r.excerpt) li.append(make("p", {}, ...excerpt(r.excerpt, words)));
   return li;
@@ -85,7 +99,10 @@ function entry(r, words) {
 
 // said explains which query words were dropped or changed, and warns if the results are weak.
 function said(query, found) {
-  const missing = found.missing.concat(found.similar, found.corrected.map(([typed]) => typed));
+  const missing = found.missing.concat(
+    found.similar,
+    found.corrected.map(([typed]) => typed),
+  );
   const nothingContains = "Nothing contains " + missing.map((w) => "“" + w + "”").join(" or ") + ".";
   if (!found.length && !missing.length) return "Nothing found for “" + query + "”.";
   if (!found.length) return nothingContains + " Try another word, or the index from A to Z.";
@@ -98,19 +115,26 @@ function said(query, found) {
 }
 
 function attach(form) {
-  const input = form.querySelector("input"), dialog = form.closest("dialog");
+  const input = form.querySelector("input"),
+    dialog = form.closest("dialog");
   const pageList = !dialog && document.querySelector("main .results"); // only the search page has one
   const status = pageList ? document.querySelector("main [role=status]") : make("p", { class: "said", role: "status" });
-  const list = pageList || make("ol", { class: "results" }), shown = pageList ? 20 : 6;
+  const list = pageList || make("ol", { class: "results" }),
+    shown = pageList ? 20 : 6;
   if (dialog) form.after(status, list);
   else if (!pageList) form.append(make("div", { class: "suggestions" }, status, list));
   status.hidden = true;
   let turn = 0;
 
   async function search() {
-    let mine = ++turn, query = input.value.trim();
+    let mine = ++turn,
+      query = input.value.trim();
     if (pageList) {
-      try { history.replaceState(null, "", query ? "?q=" + encodeURIComponent(query) : location.pathname); } catch (_) { /* not from disk */ }
+      try {
+        history.replaceState(null, "", query ? "?q=" + encodeURIComponent(query) : location.pathname);
+      } catch (_) {
+        /* not from disk */
+      }
     }
     try {
       let found = await find(query);
@@ -119,7 +143,8 @@ function attach(form) {
       list.replaceChildren(...some.slice(0, shown).map((r) => entry(r, found.highlighted)));
       status.textContent = query[1] ? said(query, found) : "";
     } catch (_) {
-      if (mine === turn) status.textContent = "A part of the index can't be loaded. The index from A to Z lists everything by name.";
+      if (mine === turn)
+        status.textContent = "A part of the index can't be loaded. The index from A to Z lists everything by name.";
     }
     status.hidden = !status.textContent;
   }
@@ -134,7 +159,8 @@ function attach(form) {
   // Arrow keys move between the search box and the results.
   (dialog || document).addEventListener("keydown", (e) => {
     if (e.key !== "ArrowDown" && e.key !== "ArrowUp") return;
-    let stops = [input, ...list.querySelectorAll("h2 a")], at = stops.indexOf(document.activeElement);
+    let stops = [input, ...list.querySelectorAll("h2 a")],
+      at = stops.indexOf(document.activeElement);
     if (at < 0) return;
     e.preventDefault();
     stops[Math.max(0, Math.min(stops.length - 1, at + (e.key === "ArrowDown" ? 1 : -1)))].focus();

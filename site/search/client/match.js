@@ -5,29 +5,31 @@
 
 const matching = {
   saturation: 1.2, // k1 of BM25
-  lengthShare: .5, // b of BM25
+  lengthShare: 0.5, // b of BM25
   // A word in one of these fields counts like this many occurrences in the body.
   title: 6,
   keywords: 3,
   headings: 1.5,
   // Other forms of a word get this share of its score.
-  inflection: .8,
-  completion: .5,
-  synonym: .7,
-  compound: .5,
-  scattered: .5, // the words of a phrase, but not next to each other
-  halfTerm: .75, // one word of a two-word term, without the other
+  inflection: 0.8,
+  completion: 0.5,
+  synonym: 0.7,
+  compound: 0.5,
+  scattered: 0.5, // the words of a phrase, but not next to each other
+  halfTerm: 0.75, // one word of a two-word term, without the other
 };
 
 // A word in fewer units than this is also split, and searched inside compounds. Both need more shards.
 const fewUnits = 10;
 
 // rarity returns the inverse document frequency of a word that occurs in n units.
-function rarity(n) { return Math.log(1 + (dir.units.length - n + .5) / (n + .5)); }
+function rarity(n) {
+  return Math.log(1 + (dir.units.length - n + 0.5) / (n + 0.5));
+}
 
 // frequency returns the weighted term frequency of a posting.
 function frequency({ unit, fields, count }) {
-  const relativeLength = Math.max(.5, unit.length / dir.averageLength); // a table row shouldn't win because it is short
+  const relativeLength = Math.max(0.5, unit.length / dir.averageLength); // a table row shouldn't win because it is short
   let total = count / (1 - matching.lengthShare + matching.lengthShare * relativeLength);
   if (fields & (inTitle | inID)) total += matching.title;
   if (fields & inKeywords) total += matching.keywords;
@@ -38,16 +40,19 @@ function frequency({ unit, fields, count }) {
 // matchForms matches terms as if they were all the word that was typed. The word counts as common if it has
 // many matches, or if knownUnits is large.
 async function matchForms(terms, typed, knownUnits = 0) {
-  const matches = new Map(), lists = await Promise.all(terms.map(postingsOf));
-  lists.forEach((postings, i) => postings.forEach((posting) => {
-    const m = matches.get(posting.unit) || { frequency: 0, fields: 0, followers: 0 };
-    m.frequency += frequency(posting) * (terms[i] === typed ? 1 : matching.inflection);
-    m.fields |= posting.fields;
-    m.followers |= posting.followers;
-    matches.set(posting.unit, m);
-  }));
+  const matches = new Map(),
+    lists = await Promise.all(terms.map(postingsOf));
+  lists.forEach((postings, i) =>
+    postings.forEach((posting) => {
+      const m = matches.get(posting.unit) || { frequency: 0, fields: 0, followers: 0 };
+      m.frequency += frequency(posting) * (terms[i] === typed ? 1 : matching.inflection);
+      m.fields |= posting.fields;
+      m.followers |= posting.followers;
+      matches.set(posting.unit, m);
+    }),
+  );
   const weight = rarity(Math.max(matches.size, knownUnits));
-  for (const m of matches.values()) m.score = weight * m.frequency / (matching.saturation + m.frequency);
+  for (const m of matches.values()) m.score = (weight * m.frequency) / (matching.saturation + m.frequency);
   return matches;
 }
 
@@ -55,7 +60,11 @@ async function matchForms(terms, typed, knownUnits = 0) {
 function merge(matches, others, share) {
   others.forEach(({ score, followers }, unit) => {
     const old = matches.get(unit) || { score: 0, fields: 0, followers: 0 };
-    matches.set(unit, { score: Math.max(old.score, score * share), fields: old.fields, followers: old.followers | followers });
+    matches.set(unit, {
+      score: Math.max(old.score, score * share),
+      fields: old.fields,
+      followers: old.followers | followers,
+    });
   });
 }
 
@@ -64,16 +73,20 @@ async function isPrefix(word, alone) {
   if (isCode(word) || /^\d+$/.test(word)) return false;
   if (dir.stopWords.has(word) && !alone) return false;
   if (size(word) > 2 || unspaced.test(word)) return true;
-  return size(word) === 2 && (alone || !await hasTerm(word));
+  return size(word) === 2 && (alone || !(await hasTerm(word)));
 }
 
 // matchWord matches a word with its inflections and completions.
 async function matchWord(word, alone) {
-  if (!await isPrefix(word, alone)) return matchForms([word], word);
+  if (!(await isPrefix(word, alone))) return matchForms([word], word);
   const terms = (await termsWithPrefix(rootOf(word))).filter((term) => !/[-_.:\/]/.test(term));
   const inflected = (term) => stem(term) === stem(word);
   const matches = await matchForms(terms.filter(inflected), word);
-  const completions = await matchForms(terms.filter((term) => term.startsWith(word) && !inflected(term)), word, matches.size);
+  const completions = await matchForms(
+    terms.filter((term) => term.startsWith(word) && !inflected(term)),
+    word,
+    matches.size,
+  );
   merge(matches, completions, matches.size ? matching.completion : 1);
   return matches;
 }
@@ -81,29 +94,34 @@ async function matchWord(word, alone) {
 // matchPhrase matches the units that contain all words. Each word adds less to the score than it would alone.
 // Scattered is the share of the score for a unit where the words aren't adjacent.
 async function matchPhrase(phrase, scattered = matching.scattered) {
-  const content = phrase.filter((word) => !dir.stopWords.has(word)), words = content.length ? content : phrase;
-  const found = await Promise.all(words.map((word) => matchWord(word))), matches = new Map();
+  const content = phrase.filter((word) => !dir.stopWords.has(word)),
+    words = content.length ? content : phrase;
+  const found = await Promise.all(words.map((word) => matchWord(word))),
+    matches = new Map();
   for (const unit of found[0].keys()) {
     const each = found.map((f) => f.get(unit));
     if (!each.every(Boolean)) continue;
     const adjacent = words.slice(1).every((word, i) => each[i].followers & followerBit(word));
-    const score = sum(each.map((m) => m.score)) / Math.sqrt(words.length) * (adjacent ? 1 : scattered);
+    const score = (sum(each.map((m) => m.score)) / Math.sqrt(words.length)) * (adjacent ? 1 : scattered);
     if (score) matches.set(unit, { score, followers: each.at(-1).followers });
   }
   return matches;
 }
 
 // matchSynonyms returns the matches of each synonym of a phrase.
-function matchSynonyms(phrase) { return Promise.all(synonymsOf(phrase).map((synonym) => matchPhrase(synonym))); }
+function matchSynonyms(phrase) {
+  return Promise.all(synonymsOf(phrase).map((synonym) => matchPhrase(synonym)));
+}
 
 // splitsOf returns the ways to read a word as at most n words of the index, such as "dead", "letter", and "queues".
 // The last word can be incomplete, and a German linking "s" can come before a word.
 async function splitsOf(word, n) {
-  const isPart = async (part) => !dir.stopWords.has(part) && await hasTerm(part), splits = [];
+  const isPart = async (part) => !dir.stopWords.has(part) && (await hasTerm(part)),
+    splits = [];
   for (let i = word.length - 3; i >= 3 && n > 1; i--) {
     const tail = word.slice(i);
     for (const head of unique([word.slice(0, i), word.slice(0, i).replace(/(....)s$/, "$1")])) {
-      if (!await isPart(head)) continue;
+      if (!(await isPart(head))) continue;
       if (tail.length > 3 ? !dir.stopWords.has(tail) : await isPart(tail)) splits.push([head, tail]);
       for (const rest of await splitsOf(tail, n - 1)) splits.push([head, ...rest]);
     }
@@ -130,10 +148,11 @@ async function matchCompound(word, matches) {
 
 // matchTerm matches one term of a query. Its forms are the words to highlight. It is literal if it needs no synonym.
 async function matchTerm(word, alone) {
-  const matches = await matchWord(word, alone), variants = variantsOf(word);
+  const matches = await matchWord(word, alone),
+    variants = variantsOf(word);
   const forms = [word, ...variants];
   for (const variant of variants) merge(matches, await matchWord(variant), 1);
-  if (matches.size < fewUnits && !isCode(word)) forms.push(...await matchCompound(word, matches));
+  if (matches.size < fewUnits && !isCode(word)) forms.push(...(await matchCompound(word, matches)));
   const literal = matches.size > 0;
   for (const spelling of [word, ...variants]) {
     for (const other of await matchSynonyms([spelling])) merge(matches, other, literal ? matching.synonym : 1);
@@ -144,25 +163,33 @@ async function matchTerm(word, alone) {
 // matchSequences gives up to four adjacent terms the matches of their synonyms and of their joined spellings,
 // such as "at-most-once" or "lockfile".
 async function matchSequences(terms) {
-  const sequences = terms.flatMap((_, i) => [2, 3, 4].filter((n) => i + n <= terms.length).map((n) => terms.slice(i, i + n)));
-  await Promise.all(sequences.map(async (sequence) => {
-    const words = sequence.map((term) => term.word), closed = words.join("");
-    const spellings = ["-", "_", ".", ":", "/"].map((joiner) => words.join(joiner)).concat(closed, closed + "s");
-    const joined = await matchForms(spellings), synonyms = await matchSynonyms(words);
-    for (const term of sequence) {
-      merge(term.matches, joined, matching.inflection);
-      for (const other of synonyms) merge(term.matches, other, matching.synonym);
-    }
-  }));
+  const sequences = terms.flatMap((_, i) =>
+    [2, 3, 4].filter((n) => i + n <= terms.length).map((n) => terms.slice(i, i + n)),
+  );
+  await Promise.all(
+    sequences.map(async (sequence) => {
+      const words = sequence.map((term) => term.word),
+        closed = words.join("");
+      const spellings = ["-", "_", ".", ":", "/"].map((joiner) => words.join(joiner)).concat(closed, closed + "s");
+      const joined = await matchForms(spellings),
+        synonyms = await matchSynonyms(words);
+      for (const term of sequence) {
+        merge(term.matches, joined, matching.inflection);
+        for (const other of synonyms) merge(term.matches, other, matching.synonym);
+      }
+    }),
+  );
 }
 
 // isTwoWordTerm reports whether the corpus uses two words as one term, such as "error budget". They are adjacent in
 // at least two units, and in 30% of the units that have both. Followers are hashed, so some of those units are chance.
 function isTwoWordTerm(first, second) {
-  const both = Array.from(first.matches).filter(([unit]) => second.matches.has(unit)).map(([, m]) => m.followers);
+  const both = Array.from(first.matches)
+    .filter(([unit]) => second.matches.has(unit))
+    .map(([, m]) => m.followers);
   const adjacent = both.filter((followers) => followers & followerBit(second.word)).length;
   const byChance = sum(both.map(followerShare));
-  return adjacent - byChance >= Math.max(1.5, .3 * both.length);
+  return adjacent - byChance >= Math.max(1.5, 0.3 * both.length);
 }
 
 // keepTermsTogether lowers the score of a word in the units that lack the other word of its two-word term.

@@ -1,23 +1,25 @@
 // Answers a query: ids come first, then exact titles, then all other matches by score.
 
-const exactID = 0, exactTitle = 1, otherMatch = 2;
+const exactID = 0,
+  exactTitle = 1,
+  otherMatch = 2;
 const maxTerms = 32;
 
 const ranking = {
-  page: .4, // the share of its score for a word that is elsewhere on the page
-  topic: .3, // the same for a word that is in another unit about the same principle
-  phrase: .5, // the bonus for two adjacent words, as a share of their scores
-  support: .3, // the share that a unit gets from the best other unit about the same principle
-  domain: .5, // the bonus for a domain that has all matches of all words
-  coverage: .7, // the exponent for the share of the query that a unit contains
+  page: 0.4, // the share of its score for a word that is elsewhere on the page
+  topic: 0.3, // the same for a word that is in another unit about the same principle
+  phrase: 0.5, // the bonus for two adjacent words, as a share of their scores
+  support: 0.3, // the share that a unit gets from the best other unit about the same principle
+  domain: 0.5, // the bonus for a domain that has all matches of all words
+  coverage: 0.7, // the exponent for the share of the query that a unit contains
   // The remaining values are factors.
-  row: .8, // rows name a topic without explaining it
-  repeatedRow: .8, // for each row that ranks higher
-  aside: .5, // for a section that only refers to other places
-  outsideDomains: .5, // for manuals, the roadmap, and other pages, but not for decisions
-  specialized: .8, // for a programming language that the query isn't about
-  weakest: .2, // results below this share of the best score are dropped
-  weak: .5, // results are weak if none of the first three has this share of the possible score
+  row: 0.8, // rows name a topic without explaining it
+  repeatedRow: 0.8, // for each row that ranks higher
+  aside: 0.5, // for a section that only refers to other places
+  outsideDomains: 0.5, // for manuals, the roadmap, and other pages, but not for decisions
+  specialized: 0.8, // for a programming language that the query isn't about
+  weakest: 0.2, // results below this share of the best score are dropped
+  weak: 0.5, // results are weak if none of the first three has this share of the possible score
 };
 
 // find returns the results for a query, best first. The list also has the words of the query, and those that are
@@ -28,9 +30,9 @@ async function find(query) {
   if (!words.length) return Object.assign([], notes);
   await loadDirectory();
   const ids = await unitsWithID(words);
-  if (!ids.size && await hasUnknownCode(words)) return Object.assign([], notes);
+  if (!ids.size && (await hasUnknownCode(words))) return Object.assign([], notes);
 
-  const parts = words.map((word) => isCode(word) ? [word] : partsOf(word));
+  const parts = words.map((word) => (isCode(word) ? [word] : partsOf(word)));
   const all = parts.flat().slice(0, maxTerms);
   const terms = await Promise.all(all.map((word) => matchTerm(word, all.length === 1)));
   await matchSequences(terms);
@@ -40,7 +42,10 @@ async function find(query) {
   notes.similar = unknown.filter((word) => has(word, (term) => term.matches.size));
   notes.missing = unknown.filter((word) => !notes.similar.includes(word));
 
-  if (terms.every((term) => term.stopWord)) terms.forEach((term) => { term.stopWord = false; });
+  if (terms.every((term) => term.stopWord))
+    terms.forEach((term) => {
+      term.stopWord = false;
+    });
   const searched = terms.filter((term) => !term.stopWord);
   notes.highlighted = searched.flatMap((term) => term.forms.flatMap(partsOf));
   keepTermsTogether(searched);
@@ -76,7 +81,7 @@ async function hasUnknownCode(words) {
   if (words.length > 2) return false;
   for (const code of words.filter(isCode)) {
     const domain = words.find((word) => word !== code);
-    if (!await hasTerm(code) || (domain && await hasTerm(domain + "/" + code[0] + "1"))) return true;
+    if (!(await hasTerm(code)) || (domain && (await hasTerm(domain + "/" + code[0] + "1")))) return true;
   }
   return false;
 }
@@ -85,7 +90,8 @@ async function hasUnknownCode(words) {
 // word is probably a typo, but a short word may just be missing from the corpus. Less certain corrections
 // apply only if nothing else matched.
 async function correctTerms(terms) {
-  const nothingFound = terms.every((term) => term.stopWord || !term.matches.size), corrected = [];
+  const nothingFound = terms.every((term) => term.stopWord || !term.matches.size),
+    corrected = [];
   for (const term of terms.filter((t) => !t.matches.size && !t.stopWord)) {
     const meant = await correct(term.word);
     if (meant && (nothingFound || size(term.word) >= 7 * meant.wrong)) {
@@ -99,7 +105,8 @@ async function correctTerms(terms) {
 // rank returns the sorted results for the terms of a query. Content has the terms that count, with their best scores.
 // The sets have the units whose id or alias is the query.
 function rank(terms, content, ids, aliased) {
-  const distinct = withoutRepeats(content), shares = distinct.map(domainShares);
+  const distinct = withoutRepeats(content),
+    shares = distinct.map(domainShares);
   const units = unique([...ids, ...aliased, ...content.flatMap((term) => Array.from(term.matches.keys()))]);
   const results = units.map((unit) => {
     const relevance = wordScore(unit, distinct) + phraseScore(unit, content);
@@ -107,14 +114,19 @@ function rank(terms, content, ids, aliased) {
     return { ...unit, tier: ids.has(unit) ? exactID : tier, relevance, score: relevance * prior(unit, shares) };
   });
   addSupport(results.sort(compare));
-  results.sort(compare).filter((r) => r.isRow).forEach((r, i) => {
-    r.score *= ranking.repeatedRow ** Math.min(i, 3);
-    if (i > 0 && r.tier === exactTitle) r.tier = otherMatch; // a violation and its anti-pattern have the same name
-  });
+  results
+    .sort(compare)
+    .filter((r) => r.isRow)
+    .forEach((r, i) => {
+      r.score *= ranking.repeatedRow ** Math.min(i, 3);
+      if (i > 0 && r.tier === exactTitle) r.tier = otherMatch; // a violation and its anti-pattern have the same name
+    });
   return results.sort(compare).filter((r) => r.tier < otherMatch || r.score >= ranking.weakest * results[0].score);
 }
 
-function compare(a, b) { return a.tier - b.tier || b.score - a.score || a.index - b.index; }
+function compare(a, b) {
+  return a.tier - b.tier || b.score - a.score || a.index - b.index;
+}
 
 // withBestScores adds a term's best score: overall, by page, and by topic.
 function withBestScores(term) {
@@ -131,7 +143,9 @@ function withBestScores(term) {
 
 // wordScore adds up the scores of the terms. A missing term reduces the sum, and a rare one reduces it most.
 function wordScore(unit, terms) {
-  let score = 0, covered = 0, possible = 0;
+  let score = 0,
+    covered = 0,
+    possible = 0;
   for (const { matches, best, bestIn } of terms) {
     const own = matches.get(unit)?.score || 0;
     const nearby = Math.max(ranking.page * (bestIn.get(unit.page) || 0), ranking.topic * (bestIn.get(unit.topic) || 0));
@@ -145,24 +159,34 @@ function wordScore(unit, terms) {
 // phraseScore returns the bonus for terms that are adjacent in both the query and the unit. Each pair counts
 // less in a long query, because more of its pairs are accidental.
 function phraseScore(unit, terms) {
-  return ranking.phrase / Math.sqrt(Math.max(1, terms.length - 1)) * sum(terms.slice(1).map((term, i) => {
-    const first = terms[i].matches.get(unit), second = term.matches.get(unit);
-    const adjacent = first && second && first.followers & followerBit(term.word);
-    return adjacent ? first.score + second.score : 0;
-  }));
+  return (
+    (ranking.phrase / Math.sqrt(Math.max(1, terms.length - 1))) *
+    sum(
+      terms.slice(1).map((term, i) => {
+        const first = terms[i].matches.get(unit),
+          second = term.matches.get(unit);
+        const adjacent = first && second && first.followers & followerBit(term.word);
+        return adjacent ? first.score + second.score : 0;
+      }),
+    )
+  );
 }
 
 // isTitle reports whether a query has the words of a unit's title, and no others except its id.
 function isTitle(unit, terms) {
   const isIn = (term, fields) => term.matches.get(unit)?.fields & fields;
   if (!terms.every((term) => isIn(term, inTitle | inID))) return false;
-  return unique(terms.filter((term) => isIn(term, inTitle)).flatMap((term) => partsOf(term.word))).length === unit.titleLength;
+  return (
+    unique(terms.filter((term) => isIn(term, inTitle)).flatMap((term) => partsOf(term.word))).length ===
+    unit.titleLength
+  );
 }
 
 // domainShares returns each domain's share of a term's matches, by the domain's title. Good matches count most.
 // "Goroutine" belongs to one domain, while a common word has a small share everywhere.
 function domainShares({ matches }) {
-  const inDomains = Array.from(matches).filter(([unit]) => unit.page.place), shares = new Map();
+  const inDomains = Array.from(matches).filter(([unit]) => unit.page.place),
+    shares = new Map();
   const total = sum(inDomains.map(([, m]) => m.score ** 2));
   for (const [{ page }, m] of inDomains) shares.set(page.place, (shares.get(page.place) || 0) + m.score ** 2 / total);
   return shares;
@@ -171,11 +195,11 @@ function domainShares({ matches }) {
 // prior returns the factor for the kind and the place of a unit. Shares has the domain shares of each term.
 function prior({ isRow, kind, page }, shares) {
   const own = shares.map((byDomain) => byDomain.get(page.place) || 0);
-  let factor = 1 + ranking.domain * sum(own) / Math.max(1, own.length);
+  let factor = 1 + (ranking.domain * sum(own)) / Math.max(1, own.length);
   if (isRow) factor *= ranking.row;
   if (kind === "n") factor *= ranking.aside;
   if (dir.hasDomains && !page.place && kind !== "e") factor *= ranking.outsideDomains;
-  if (page.specialized && own.every((share) => share < .5)) factor *= ranking.specialized;
+  if (page.specialized && own.every((share) => share < 0.5)) factor *= ranking.specialized;
   return factor;
 }
 

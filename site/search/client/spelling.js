@@ -3,7 +3,8 @@
 // vocabulary returns the words of the spelling shard, each with the number of units that contain it.
 async function vocabulary() {
   if (!decoded.spelling) {
-    const [terms, rest] = splitShard(await load("spelling")), r = reader(rest);
+    const [terms, rest] = splitShard(await load("spelling")),
+      r = reader(rest);
     decoded.spelling = terms.map((word) => ({ word, units: r.gamma() }));
   }
   return decoded.spelling;
@@ -13,8 +14,13 @@ async function vocabulary() {
 // "controller". A short word must be the last part, because it often occurs inside words by chance.
 async function compoundsWith(part) {
   if (size(part) < 4) return [];
-  const found = (await vocabulary()).filter(({ word }) => word.includes(part, 4) && (size(part) > 5 || word.endsWith(part)));
-  return found.sort((a, b) => b.units - a.units).slice(0, 8).map(({ word }) => word);
+  const found = (await vocabulary()).filter(
+    ({ word }) => word.includes(part, 4) && (size(part) > 5 || word.endsWith(part)),
+  );
+  return found
+    .sort((a, b) => b.units - a.units)
+    .slice(0, 8)
+    .map(({ word }) => word);
 }
 
 // British and American spellings, with the endings that can follow them.
@@ -37,10 +43,13 @@ function variantsOf(word) {
 
 // correct returns the likely correction for a misspelled word and the number of wrong letters, or undefined.
 async function correct(typed) {
-  const letters = Array.from(typed), most = letters.length < 8 ? 1 : 2, candidates = [];
+  const letters = Array.from(typed),
+    most = letters.length < 8 ? 1 : 2,
+    candidates = [];
   if (letters.length < 5 || !/^\p{L}+$/u.test(typed)) return;
   for (const { word, units } of await vocabulary()) {
-    const other = Array.from(word), wrong = edits(letters, other, most);
+    const other = Array.from(word),
+      wrong = edits(letters, other, most);
     if (wrong > most) continue;
     let prefix = 0;
     while (prefix < letters.length && letters[prefix] === other[prefix]) prefix++;
@@ -52,7 +61,8 @@ async function correct(typed) {
 // edits returns the edit distance of two lists of letters, up to most + 1. Swapping two neighbors is one edit.
 function edits(a, b, most) {
   if (Math.abs(a.length - b.length) > most) return most + 1;
-  let before, row = Array.from({ length: b.length + 1 }, (_, j) => j);
+  let before,
+    row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 0; i < a.length; i++) {
     let next = [i + 1];
     for (let j = 0; j < b.length; j++) {

@@ -1,7 +1,7 @@
 // Words, parts, and stems. token.go splits and folds words by the same rules.
 
 const wordPattern = /[\p{L}\p{N}](?:[\p{L}\p{M}\p{N}]|[-_.:\/][\p{L}\p{N}])*/gu;
-const plainLetters = { "ß": "ss", "æ": "ae", "œ": "oe", "ø": "o", "ł": "l", "đ": "d", "ı": "i", "ς": "σ" };
+const plainLetters = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i", ς: "σ" };
 
 // lowercase converts each letter separately, as Go does.
 function lowercase(text) {
@@ -11,37 +11,67 @@ function lowercase(text) {
 // fold lowercases a word, and removes accents and optional vowel marks.
 function fold(word) {
   const bare = word.normalize("NFD").replace(/[\u0300-\u036f\u05b0-\u05bd\u064b-\u0652]/g, "");
-  return lowercase(bare).normalize("NFC").replace(/[ßæœøłđıς]/g, (c) => plainLetters[c]);
+  return lowercase(bare)
+    .normalize("NFC")
+    .replace(/[ßæœøłđıς]/g, (c) => plainLetters[c]);
 }
 
-function wordsOf(text) { return (text.match(wordPattern) || []).map(fold); }
-function sum(numbers) { return numbers.reduce((a, b) => a + b, 0); }
-function unique(list) { return Array.from(new Set(list)); }
-function isCode(word) { return /^([pc]|\p{L}+-)[0-9]+$/u.test(word); }
-function size(word) { return Array.from(word).length; }
+function wordsOf(text) {
+  return (text.match(wordPattern) || []).map(fold);
+}
+function sum(numbers) {
+  return numbers.reduce((a, b) => a + b, 0);
+}
+function unique(list) {
+  return Array.from(new Set(list));
+}
+function isCode(word) {
+  return /^([pc]|\p{L}+-)[0-9]+$/u.test(word);
+}
+function size(word) {
+  return Array.from(word).length;
+}
 
 // Letters of scripts that put no spaces between words.
 const unspaced = /([\u0e00-\u109f\u1780-\u17ff\u2e80-\u9fff\uf900-\ufaff\u{20000}-\u{3ffff}]+)/u;
 function partsOf(word) {
-  return word.split(/[-_.:\/]/).flatMap((piece) => piece.split(unspaced)).filter(Boolean).flatMap((run) => {
-    const letters = Array.from(run);
-    return letters[1] && unspaced.test(run) ? letters.slice(1).map((c, i) => letters[i] + c) : run;
-  });
+  return word
+    .split(/[-_.:\/]/)
+    .flatMap((piece) => piece.split(unspaced))
+    .filter(Boolean)
+    .flatMap((run) => {
+      const letters = Array.from(run);
+      return letters[1] && unspaced.test(run) ? letters.slice(1).map((c, i) => letters[i] + c) : run;
+    });
 }
 
 // The first three patterns match evolve/evolution, compatible/compatibility, and idempotent/idempotency. Other
 // words lose a suffix only if a vowel and another letter remain, so "string" and "need" don't change.
-const ending = /^(?:([a-z]*ol)(?:ve[sd]?|ving|utions?)|([a-z]+[ai]b)(?:l(?:es?|y)|ility)|([a-z]{3,}[ae]n)(?:t(?:s|ed|ing|ly)?|c(?:y|e[sd]?|ing))|([a-z]*?[aeiouy][a-z]+?)(?:e[sd]?|s|e?ing|ion(?:s|ed|ing)?)?)$/;
+const ending =
+  /^(?:([a-z]*ol)(?:ve[sd]?|ving|utions?)|([a-z]+[ai]b)(?:l(?:es?|y)|ility)|([a-z]{3,}[ae]n)(?:t(?:s|ed|ing|ly)?|c(?:y|e[sd]?|ing))|([a-z]*?[aeiouy][a-z]+?)(?:e[sd]?|s|e?ing|ion(?:s|ed|ing)?)?)$/;
 function stem(word) {
-  const s = word.replace(/([a-z]{3})ie[sd]?$/, "$1y").replace(ending, "$1$2$3$4").replace(/(..)([bdgmnprst])\2$|(....l)l$/, "$1$2$3");
+  const s = word
+    .replace(/([a-z]{3})ie[sd]?$/, "$1y")
+    .replace(ending, "$1$2$3$4")
+    .replace(/(..)([bdgmnprst])\2$|(....l)l$/, "$1$2$3");
   return s.length < 3 || /[^a-z]/.test(word) ? word : s;
 }
-function rootOf(word) { return stem(word).replace(/(...)y$/, "$1"); }
+function rootOf(word) {
+  return stem(word).replace(/(...)y$/, "$1");
+}
 
 // followerBit returns the bit that stands for a term in the followers of a posting. See postings.go.
 function followerBit(term) {
-  return 1 << Array.from(term).slice(0, 3).reduce((hash, c) => (hash * 131 + c.codePointAt(0)) % 1021, 0) % 32;
+  return (
+    1 <<
+    (Array.from(term)
+      .slice(0, 3)
+      .reduce((hash, c) => (hash * 131 + c.codePointAt(0)) % 1021, 0) %
+      32)
+  );
 }
 
 // followerShare returns the share of the 32 bits that are set in the followers of a posting.
-function followerShare(followers) { return (followers >>> 0).toString(2).replace(/0/g, "").length / 32; }
+function followerShare(followers) {
+  return (followers >>> 0).toString(2).replace(/0/g, "").length / 32;
+}

@@ -100,7 +100,9 @@
     history.replaceState({ reviewed: time }, "");
     try {
       localStorage.setItem(storageKey, JSON.stringify({ time, ids: [...checked] }));
-    } catch { /* the marks last as long as the page */ }
+    } catch {
+      /* the marks last as long as the page */
+    }
     showProgress();
   }
 
@@ -160,8 +162,11 @@
   }
 
   // Mentions and issue numbers become code, so that a comment doesn't notify anyone.
-  const escape = (text) => text.replace(/\s+/g, " ").replace(/[\\`*[\]<~$]|&(?=#?\w+;)|\b_|_\b/g, "\\$&")
-    .replace(/(?<![\w&])(@[\w/-]+|#\d+)/g, (name) => codeSpan(name.replaceAll("\\", "")));
+  const escape = (text) =>
+    text
+      .replace(/\s+/g, " ")
+      .replace(/[\\`*[\]<~$]|&(?=#?\w+;)|\b_|_\b/g, "\\$&")
+      .replace(/(?<![\w&])(@[\w/-]+|#\d+)/g, (name) => codeSpan(name.replaceAll("\\", "")));
 
   // escapeStart keeps a text such as "> 5 retries" from becoming a quote, a heading, or a list.
   const escapeStart = (text) => text.replace(/^[#>+-]/, "\\$&").replace(/^(\d+)([.)] )/, "$1\\$2");
@@ -175,7 +180,10 @@
       const marks = fence(code, "```");
       return `\n${marks}\n${code}\n${marks}\n`;
     }
-    const text = [...node.childNodes].map(markdown).join("").replace(/ +(?=\n- )/g, "");
+    const text = [...node.childNodes]
+      .map(markdown)
+      .join("")
+      .replace(/ +(?=\n- )/g, "");
     return node.matches("li") ? `\n- ${text.trim().replaceAll("\n", "\n  ")}` : text;
   }
 

@@ -6,16 +6,32 @@
   const $ = (s, from = document) => from.querySelector(s);
   const all = (s, from = document) => [...from.querySelectorAll(s)];
   const store = {
-    get(k) { try { return localStorage.getItem(k); } catch { return null; } },
-    set(k, v) { try { v ? localStorage.setItem(k, v) : localStorage.removeItem(k); } catch { /* private window */ } },
+    get(k) {
+      try {
+        return localStorage.getItem(k);
+      } catch {
+        return null;
+      }
+    },
+    set(k, v) {
+      try {
+        v ? localStorage.setItem(k, v) : localStorage.removeItem(k);
+      } catch {
+        /* private window */
+      }
+    },
   };
 
   root.classList.add("js");
-  const theme = (t) => { if (t === "light" || t === "dark") root.dataset.theme = t; else delete root.dataset.theme; };
+  const theme = (t) => {
+    if (t === "light" || t === "dark") root.dataset.theme = t;
+    else delete root.dataset.theme;
+  };
   theme(store.get("atelier-theme"));
 
   // Keyboard shortcuts. Readers who use voice control can turn off the single-key ones.
-  const single = (on) => on === undefined ? store.get("atelier-single-keys") !== "off" : store.set("atelier-single-keys", on ? "" : "off");
+  const single = (on) =>
+    on === undefined ? store.get("atelier-single-keys") !== "off" : store.set("atelier-single-keys", on ? "" : "off");
 
   addEventListener("DOMContentLoaded", () => {
     themes();
@@ -41,20 +57,28 @@
       name();
     };
     addEventListener("storage", (e) => {
-      if (e.key === "atelier-theme") { theme(e.newValue); name(); }
+      if (e.key === "atelier-theme") {
+        theme(e.newValue);
+        name();
+      }
     });
   }
 
   // The menu and the search. Pages without a large search box use a dialog.
   function dialogs() {
-    const menu = document.getElementById("A-menu"), quick = document.getElementById("A-quick");
-    const open = (e, dialog) => { e.preventDefault(); if (!dialog.open) dialog.showModal(); };
+    const menu = document.getElementById("A-menu"),
+      quick = document.getElementById("A-quick");
+    const open = (e, dialog) => {
+      e.preventDefault();
+      if (!dialog.open) dialog.showModal();
+    };
     $(".open-menu").addEventListener("click", (e) => open(e, menu));
-    for (const d of [menu, quick]) d?.addEventListener("click", (e) => {
-      if (e.target !== d && !e.target.closest(".close, a[href]")) return;
-      if (e.target.closest(".close")) e.preventDefault();
-      d.close();
-    });
+    for (const d of [menu, quick])
+      d?.addEventListener("click", (e) => {
+        if (e.target !== d && !e.target.closest(".close, a[href]")) return;
+        if (e.target.closest(".close")) e.preventDefault();
+        d.close();
+      });
     const load = (src) => {
       if ($(`script[src="${src}"]`)) return;
       const script = document.createElement("script");
@@ -75,10 +99,13 @@
         $("input", quick).select();
       }
     };
-    $(".find").addEventListener("click", (e) => { if (!e.ctrlKey && !e.metaKey && !e.shiftKey) find(e); });
+    $(".find").addEventListener("click", (e) => {
+      if (!e.ctrlKey && !e.metaKey && !e.shiftKey) find(e);
+    });
     addEventListener("keydown", (e) => {
       if (e.altKey) return;
-      const command = e.ctrlKey || e.metaKey, typing = e.target.closest?.("input, select, textarea, [contenteditable]");
+      const command = e.ctrlKey || e.metaKey,
+        typing = e.target.closest?.("input, select, textarea, [contenteditable]");
       if (command ? e.key.toLowerCase() === "k" : e.key === "/" && !typing && single()) find(e);
       else if (e.key === "?" && !command && !typing && single()) keys();
     });
@@ -96,7 +123,9 @@
       const box = $("input", help);
       box.checked = single();
       box.onchange = () => single(box.checked);
-      help.onclick = (e) => { if (e.target === help) help.close(); };
+      help.onclick = (e) => {
+        if (e.target === help) help.close();
+      };
     }
     help.showModal();
   }
@@ -105,7 +134,8 @@
   function copying() {
     // If the Clipboard API isn't allowed, copy a selection instead.
     const old = (text) => {
-      const area = document.createElement("textarea"), at = document.activeElement;
+      const area = document.createElement("textarea"),
+        at = document.activeElement;
       area.value = text;
       area.className = "hidden";
       document.body.append(area);
@@ -120,7 +150,11 @@
       if (!$(".hl-p", pre)) return pre.textContent.replace(/\n+$/, "");
       const copy = pre.cloneNode(true);
       for (const part of all(".hl-p, .hl-o", copy)) part.remove();
-      return copy.textContent.split("\n").map((line) => line.trimEnd()).filter(Boolean).join("\n");
+      return copy.textContent
+        .split("\n")
+        .map((line) => line.trimEnd())
+        .filter(Boolean)
+        .join("\n");
     };
     const texts = {
       link: () => location.href,
@@ -130,39 +164,65 @@
     addEventListener("click", async (e) => {
       const b = e.target.closest("[data-copy]");
       if (!b) return;
-      const label = $("span", b), before = b.dataset.label ||= label.textContent, text = texts[b.dataset.copy](b);
+      const label = $("span", b),
+        before = (b.dataset.label ||= label.textContent),
+        text = texts[b.dataset.copy](b);
       b.style.minWidth = `${b.offsetWidth}px`; // keeps the other buttons from moving
       try {
-        try { await navigator.clipboard.writeText(text); } catch { old(text); }
+        try {
+          await navigator.clipboard.writeText(text);
+        } catch {
+          old(text);
+        }
         label.textContent = "Copied";
       } catch {
         label.textContent = "Not copied";
       }
       clearTimeout(b.timer);
-      b.timer = setTimeout(() => { label.textContent = before; }, 1600);
+      b.timer = setTimeout(() => {
+        label.textContent = before;
+      }, 1600);
     });
   }
 
   // Scroll a long sidebar to the current page. On phones, close the contents list before it covers its target.
   function navigation() {
-    const side = $(".side"), current = $(".side .tree [aria-current]"), toc = $(".toc");
+    const side = $(".side"),
+      current = $(".side .tree [aria-current]"),
+      toc = $(".toc");
     const top = current ? current.getBoundingClientRect().top - side.getBoundingClientRect().top : 0;
     if (top > innerHeight * 0.6) side.scrollTop += top - side.clientHeight / 3;
-    toc?.addEventListener("click", (e) => { if (e.target.closest("a")) toc.open = false; });
+    toc?.addEventListener("click", (e) => {
+      if (e.target.closest("a")) toc.open = false;
+    });
   }
 
   // Highlight the current heading in the sidebar and in the bar on phones.
   function reading() {
-    const links = all(".side li ol a, .toc a"), now = $(".toc summary span");
-    const heads = [...new Set(links.map((a) => a.hash))].map((h) => document.getElementById(decodeURIComponent(h.slice(1)))).filter(Boolean);
+    const links = all(".side li ol a, .toc a"),
+      now = $(".toc summary span");
+    const heads = [...new Set(links.map((a) => a.hash))]
+      .map((h) => document.getElementById(decodeURIComponent(h.slice(1))))
+      .filter(Boolean);
     if (!heads.length) return;
     const mark = () => {
-      const line = innerHeight * 0.3, here = heads.filter((h) => h.getBoundingClientRect().top < line).pop();
+      const line = innerHeight * 0.3,
+        here = heads.filter((h) => h.getBoundingClientRect().top < line).pop();
       for (const a of links) a.classList.toggle("here", !!here && decodeURIComponent(a.hash.slice(1)) === here.id);
-      if (now) now.textContent = here ? links.find((a) => decodeURIComponent(a.hash.slice(1)) === here.id).textContent : "";
+      if (now)
+        now.textContent = here ? links.find((a) => decodeURIComponent(a.hash.slice(1)) === here.id).textContent : "";
     };
     let due = 0;
-    addEventListener("scroll", () => { due ||= requestAnimationFrame(() => { due = 0; mark(); }); }, { passive: true });
+    addEventListener(
+      "scroll",
+      () => {
+        due ||= requestAnimationFrame(() => {
+          due = 0;
+          mark();
+        });
+      },
+      { passive: true },
+    );
     mark();
   }
 
@@ -171,21 +231,28 @@
     if (!$(".tab")) return;
     const reveal = () => {
       const target = $(".tab :target");
-      for (let tab = target?.closest(".tab"); tab; tab = tab.parentNode.closest(".tab")) $("input", tab.previousElementSibling).checked = true;
+      for (let tab = target?.closest(".tab"); tab; tab = tab.parentNode.closest(".tab"))
+        $("input", tab.previousElementSibling).checked = true;
       target?.scrollIntoView();
     };
     addEventListener("load", reveal);
     addEventListener("hashchange", reveal);
-    addEventListener("click", (e) => { if (e.target.closest("a")?.href === location.href) reveal(); });
+    addEventListener("click", (e) => {
+      if (e.target.closest("a")?.href === location.href) reveal();
+    });
   }
 
   // The filter bar filters elements with data-in by words and by group, and the rows of a document by words.
   function filtering() {
-    const bar = $(".filter"), entries = all("[data-in], .filtered tbody tr");
+    const bar = $(".filter"),
+      entries = all("[data-in], .filtered tbody tr");
     if (!bar || !entries.length) return;
-    const words = $("input", bar), group = $("select", bar), out = $("output", bar);
+    const words = $("input", bar),
+      group = $("select", bar),
+      out = $("output", bar);
     const run = () => {
-      const want = words.value.toLowerCase().split(/\s+/).filter(Boolean), chosen = group ? group.value : "";
+      const want = words.value.toLowerCase().split(/\s+/).filter(Boolean),
+        chosen = group ? group.value : "";
       let n = 0;
       for (const el of entries) {
         const text = el.textContent.toLowerCase();
@@ -215,9 +282,21 @@
       return value;
     };
     // Diagrams are untrusted. They must not change these settings.
-    const secure = ["secure", "securityLevel", "startOnLoad", "maxTextSize", "suppressErrorRendering", "maxEdges", "themeCSS", "dompurifyConfig"];
+    const secure = [
+      "secure",
+      "securityLevel",
+      "startOnLoad",
+      "maxTextSize",
+      "suppressErrorRendering",
+      "maxEdges",
+      "themeCSS",
+      "dompurifyConfig",
+    ];
     // Mermaid measures labels in the page, so they must not load anything even before the drawing is filtered.
-    const dompurifyConfig = { FORBID_TAGS: ["style", "img", "image", "video", "audio", "input", "form"], FORBID_ATTR: ["style", "background"] };
+    const dompurifyConfig = {
+      FORBID_TAGS: ["style", "img", "image", "video", "audio", "input", "form"],
+      FORBID_ATTR: ["style", "background"],
+    };
     // A diagram has many ways to spell a tag, so the drawing is filtered, not the source.
     const filtered = (svg) => {
       const template = document.createElement("template");
@@ -229,19 +308,44 @@
       return template.content;
     };
     // Keeps List<String> visible. Outside of flowcharts, <<name>> is Mermaid's own syntax.
-    const escapeBrackets = (text) => text.replace(/<<[\w ]+>>|<br\s*\/?>|<(?=[a-z\/!?])/gi, (found) => {
-      const isText = found === "<" || (found.startsWith("<<") && /^ *(flowchart|graph)\b/m.test(text));
-      return isText ? found.replaceAll("<", "#lt;") : found;
-    });
+    const escapeBrackets = (text) =>
+      text.replace(/<<[\w ]+>>|<br\s*\/?>|<(?=[a-z\/!?])/gi, (found) => {
+        const isText = found === "<" || (found.startsWith("<<") && /^ *(flowchart|graph)\b/m.test(text));
+        return isText ? found.replaceAll("<", "#lt;") : found;
+      });
     const draw = async (figure) => {
-      const source = $("pre", figure), variables = {
-        fontFamily: "Geist, system-ui, sans-serif", fontSize: "14px", background: color("paper"), primaryColor: color("tint"), primaryTextColor: color("ink"),
-        primaryBorderColor: color("accent"), lineColor: color("soft"), textColor: color("ink"), noteBkgColor: color("sunk"), noteTextColor: color("ink"),
-        noteBorderColor: color("line"), actorBkg: color("tint"), actorBorder: color("accent"), edgeLabelBackground: color("paper"), secondaryColor: color("sunk"), tertiaryColor: color("raised"),
-      };
+      const source = $("pre", figure),
+        variables = {
+          fontFamily: "Geist, system-ui, sans-serif",
+          fontSize: "14px",
+          background: color("paper"),
+          primaryColor: color("tint"),
+          primaryTextColor: color("ink"),
+          primaryBorderColor: color("accent"),
+          lineColor: color("soft"),
+          textColor: color("ink"),
+          noteBkgColor: color("sunk"),
+          noteTextColor: color("ink"),
+          noteBorderColor: color("line"),
+          actorBkg: color("tint"),
+          actorBorder: color("accent"),
+          edgeLabelBackground: color("paper"),
+          secondaryColor: color("sunk"),
+          tertiaryColor: color("raised"),
+        };
       try {
-        mermaid.initialize({ startOnLoad: false, securityLevel: "strict", secure, dompurifyConfig, theme: "base", themeVariables: variables });
-        const { svg } = await mermaid.render(`A-diagram-${figures.indexOf(figure)}`, escapeBrackets(source.textContent));
+        mermaid.initialize({
+          startOnLoad: false,
+          securityLevel: "strict",
+          secure,
+          dompurifyConfig,
+          theme: "base",
+          themeVariables: variables,
+        });
+        const { svg } = await mermaid.render(
+          `A-diagram-${figures.indexOf(figure)}`,
+          escapeBrackets(source.textContent),
+        );
         const place = $(".drawing", figure) || figure.appendChild(document.createElement("div"));
         place.className = "drawing";
         place.replaceChildren(filtered(svg));
@@ -252,17 +356,24 @@
         place.setAttribute("role", "img");
         place.setAttribute("aria-label", source.textContent);
         source.hidden = true;
-      } catch { /* the source stays */ }
+      } catch {
+        /* the source stays */
+      }
     };
     let loading;
-    const load = (src) => loading ||= new Promise((done, failed) => {
-      const script = document.createElement("script");
-      Object.assign(script, { src, onload: done, onerror: failed });
-      document.head.append(script);
-    });
+    const load = (src) =>
+      (loading ||= new Promise((done, failed) => {
+        const script = document.createElement("script");
+        Object.assign(script, { src, onload: done, onerror: failed });
+        document.head.append(script);
+      }));
     let turn = Promise.resolve(); // one after the other
     const drawAll = () => {
-      for (const figure of figures) turn = turn.then(() => load(figure.dataset.script)).then(() => draw(figure)).catch(() => {});
+      for (const figure of figures)
+        turn = turn
+          .then(() => load(figure.dataset.script))
+          .then(() => draw(figure))
+          .catch(() => {});
     };
     // A browser doesn't wait for drawings when it prints, so diagrams that are out of view are drawn too.
     // A busy browser may never be idle, so the wait has a limit.
@@ -275,7 +386,11 @@
   // Shows the card of a principle or an id on hover and on focus; Escape closes it.
   function cards() {
     let card, wait;
-    const close = () => { clearTimeout(wait); card?.remove(); card = null; };
+    const close = () => {
+      clearTimeout(wait);
+      card?.remove();
+      card = null;
+    };
     const show = (a) => {
       close();
       card = document.createElement("div");
@@ -294,18 +409,28 @@
       add("b", "", name);
       if (rule) add("p", "serif", rule);
       document.body.append(card);
-      const r = a.getClientRects()[0], h = card.offsetHeight, below = r.bottom + h + 12 < innerHeight;
+      const r = a.getClientRects()[0],
+        h = card.offsetHeight,
+        below = r.bottom + h + 12 < innerHeight;
       card.style.left = `${Math.max(16, Math.min(r.left, root.clientWidth - card.offsetWidth - 16)) + scrollX}px`;
       card.style.top = `${(below ? r.bottom + 8 : r.top - h - 8) + scrollY}px`;
       card.onmouseenter = () => clearTimeout(wait);
       card.onmouseleave = close;
     };
     for (const a of all("a[data-name]")) {
-      a.addEventListener("mouseenter", () => { clearTimeout(wait); wait = setTimeout(show, 250, a); });
+      a.addEventListener("mouseenter", () => {
+        clearTimeout(wait);
+        wait = setTimeout(show, 250, a);
+      });
       a.addEventListener("focus", () => a.matches(":focus-visible") && show(a));
-      a.addEventListener("mouseleave", () => { clearTimeout(wait); wait = setTimeout(close, 200); });
+      a.addEventListener("mouseleave", () => {
+        clearTimeout(wait);
+        wait = setTimeout(close, 200);
+      });
       a.addEventListener("blur", close);
     }
-    addEventListener("keydown", (e) => { if (e.key === "Escape") close(); });
+    addEventListener("keydown", (e) => {
+      if (e.key === "Escape") close();
+    });
   }
 })();
