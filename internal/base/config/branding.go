@@ -45,7 +45,10 @@ func (b *Branding) keys() []brandingKey {
 		{name: "icon", value: &b.Icon, extensions: []string{".svg", ".png", ".ico"}},
 		{name: "socialImage", value: &b.SocialImage, extensions: []string{".png", ".jpg", ".jpeg", ".gif", ".webp"}},
 		{name: "stylesheet", value: &b.Stylesheet, extensions: []string{".css"}},
-		{name: "accent", value: &b.Accent, valid: hexColor.MatchString, expected: `a hex color in quotes, such as "#005eb8"`},
+		{
+			name: "accent", value: &b.Accent, valid: hexColor.MatchString,
+			expected: `a hex color in quotes, such as "#005eb8"`,
+		},
 		{name: "footer", value: &b.Footer, valid: isFooter, expected: "text of at most 1,000 bytes"},
 		{name: "language", value: &b.Language, valid: isLanguageTag, expected: "a language tag, such as de or pt-BR"},
 		{name: "direction", value: &b.Direction, valid: isDirection, expected: "ltr or rtl"},

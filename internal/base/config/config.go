@@ -180,9 +180,11 @@ func Default() *Config {
 		Matrix:       "matrix",
 		Review:       "review",
 		MaxMegabytes: 200,
-		NotCitations: []string{"C4 model", "C4 diagram", "C11", "C17", "C23", "P1 incident", "P2 incident", "P3 incident"},
-		Severity:     map[string]diag.Severity{},
-		Origins:      map[string]string{},
+		NotCitations: []string{
+			"C4 model", "C4 diagram", "C11", "C17", "C23", "P1 incident", "P2 incident", "P3 incident",
+		},
+		Severity: map[string]diag.Severity{},
+		Origins:  map[string]string{},
 	}
 }
 
@@ -343,7 +345,9 @@ func (c *Config) ValidateGlobs(paths []string) error {
 
 // Unchecked reports whether UncheckedLinks exempts a link destination.
 func (c *Config) Unchecked(destination string) bool {
-	return slices.ContainsFunc(c.UncheckedLinks, func(start string) bool { return strings.HasPrefix(destination, start) })
+	return slices.ContainsFunc(c.UncheckedLinks, func(start string) bool {
+		return strings.HasPrefix(destination, start)
+	})
 }
 
 // ValidateUncheckedLinks returns one error for all UncheckedLinks that match no destination, or nil.
@@ -400,10 +404,13 @@ type Value struct {
 func (c *Config) Values() []Value {
 	values := []Value{
 		{"collections", list(c.Collections), ""}, {"pages", list(c.Pages), ""}, {"ignore", list(c.Ignore), ""},
-		{"manifest", c.Manifest, ""}, {"roadmap", c.Roadmap, ""}, {"phase", c.Phase, ""}, {"matrix", c.Matrix, ""}, {"review", c.Review, ""},
-		{"notCitations", list(c.NotCitations), ""}, {"links", string(cmp.Or(c.Links, LinksAsFiles)), ""}, {"uncheckedLinks", list(c.UncheckedLinks), ""},
+		{"manifest", c.Manifest, ""}, {"roadmap", c.Roadmap, ""}, {"phase", c.Phase, ""},
+		{"matrix", c.Matrix, ""}, {"review", c.Review, ""},
+		{"notCitations", list(c.NotCitations), ""}, {"links", string(cmp.Or(c.Links, LinksAsFiles)), ""},
+		{"uncheckedLinks", list(c.UncheckedLinks), ""},
 		{"maxMegabytes", strconv.Itoa(c.MaxMegabytes), ""},
-		{"site.title", c.Site.Title, ""}, {"site.baseURL", c.Site.BaseURL, ""}, {"site.repository", c.Site.Repository, ""},
+		{"site.title", c.Site.Title, ""}, {"site.baseURL", c.Site.BaseURL, ""},
+		{"site.repository", c.Site.Repository, ""},
 		{"import.from", c.Import.From, ""}, {"import.domains", list(c.Import.Domains), ""},
 		{"site.exports", list(c.Site.Exports), ""}, {"site.nav", list(navTargets(c.Site.Nav)), ""},
 	}

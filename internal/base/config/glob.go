@@ -35,7 +35,8 @@ func GlobProblem(glob string) string {
 	case strings.Count(glob, "/") > maxFolders:
 		return fmt.Sprintf("the glob %q has more than %d folders: write “**” for several folders", shown, maxFolders)
 	case alternatives(glob) > maxAlternatives:
-		return fmt.Sprintf("the braces of the glob %q have more than %d combinations: write several globs, or use a wildcard", shown, maxAlternatives)
+		return fmt.Sprintf("the braces of the glob %q have more than %d combinations: "+
+			"write several globs, or use a wildcard", shown, maxAlternatives)
 	}
 	return ""
 }

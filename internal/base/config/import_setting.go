@@ -77,7 +77,8 @@ func SetImport(content []byte, setting Import) []byte {
 	for _, comment := range yamlComment.FindAllStringSubmatch(text[start:end], -1) {
 		lines = append(lines, "  "+comment[1])
 	}
-	lines = append(lines, "  from: "+yamlString(setting.From), "  domains: ["+list(xslices.Map(setting.Domains, yamlString))+"]", "")
+	domains := list(xslices.Map(setting.Domains, yamlString))
+	lines = append(lines, "  from: "+yamlString(setting.From), "  domains: ["+domains+"]", "")
 	return []byte(text[:start] + strings.Join(lines, newline) + text[end:])
 }
 
@@ -92,7 +93,8 @@ func (c *Config) WithRenamedDomains(renamed map[string]string) []byte {
 			value := strings.TrimLeft(c.text.From(c.text.Offset(d.Problem.Line, d.Problem.Column)), `"' `)
 			if now := renamed[d.Name]; plainScalar.MatchString(now) && strings.HasPrefix(value, d.Name) {
 				start := c.text.Size() - len(value)
-				edits = append(edits, diag.Edit{File: c.text, Span: source.Span{Start: start, End: start + len(d.Name)}, Text: now})
+				name := source.Span{Start: start, End: start + len(d.Name)}
+				edits = append(edits, diag.Edit{File: c.text, Span: name, Text: now})
 			}
 		}
 	}

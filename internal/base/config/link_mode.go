@@ -43,6 +43,8 @@ func MatchDocument(globs []string, name string) bool {
 	if matches := Match(globs, name); matches || path.Ext(name) == ".md" {
 		return matches
 	}
-	anyName := slices.DeleteFunc(slices.Clone(globs), func(glob string) bool { return !strings.HasSuffix(glob, "*.md") })
+	anyName := slices.DeleteFunc(slices.Clone(globs), func(glob string) bool {
+		return !strings.HasSuffix(glob, "*.md")
+	})
 	return Match(anyName, source.TrimMarkdownExt(name)+".md")
 }

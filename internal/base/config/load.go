@@ -46,16 +46,19 @@ type Known struct {
 func Parse(name string, content []byte, known Known) (*Config, error) {
 	c := Default()
 	if len(content) > maxSize {
-		return nil, &Error{name, 1, 1, fmt.Sprintf("the configuration is %d bytes long; the limit is %d", len(content), maxSize)}
+		message := fmt.Sprintf("the configuration is %d bytes long; the limit is %d", len(content), maxSize)
+		return nil, &Error{name, 1, 1, message}
 	}
 	if at := source.Invalid(content); at >= 0 {
 		line := bytes.Count(content[:at], []byte("\n")) + 1
-		return nil, &Error{name, line, 1, fmt.Sprintf("the configuration isn't valid UTF-8: byte %d (0x%02x) cannot be read", at, content[at])}
+		message := fmt.Sprintf("the configuration isn't valid UTF-8: byte %d (0x%02x) cannot be read", at, content[at])
+		return nil, &Error{name, line, 1, message}
 	}
 	text := source.NewFile(name, content)
 	if at := source.YAMLTooDeep(text.Text); at >= 0 {
 		place := text.Position(at)
-		return nil, &Error{name, place.Line, place.Column, fmt.Sprintf("the configuration is nested more than %d levels deep", source.MaxYAMLDepth)}
+		message := fmt.Sprintf("the configuration is nested more than %d levels deep", source.MaxYAMLDepth)
+		return nil, &Error{name, place.Line, place.Column, message}
 	}
 	file, err := parser.ParseBytes([]byte(text.Text), 0)
 	if err != nil {
@@ -168,7 +171,8 @@ func (r *reader) uncheckedLinks(n ast.Node) {
 			r.errorf(n, "an entry of uncheckedLinks is empty, so no link would be checked")
 		default:
 			r.config.UncheckedLinks = append(r.config.UncheckedLinks, start)
-			r.config.links = append(r.config.links, locatedGlob{start, r.errorAt(n, "no link starts with %q; remove it from uncheckedLinks", start)})
+			unused := r.errorAt(n, "no link starts with %q; remove it from uncheckedLinks", start)
+			r.config.links = append(r.config.links, locatedGlob{start, unused})
 		}
 	})
 }
@@ -224,7 +228,8 @@ func (r *reader) glob(n ast.Node, what string) (string, bool) {
 	if what == "collections" || what == "pages" {
 		files = "Markdown file (*.md)"
 	}
-	r.config.globs = append(r.config.globs, locatedGlob{glob, r.errorAt(n, "the glob %q in %s matches no %s", glob, what, files)})
+	unmatched := r.errorAt(n, "the glob %q in %s matches no %s", glob, what, files)
+	r.config.globs = append(r.config.globs, locatedGlob{glob, unmatched})
 	return glob, true
 }
 
@@ -237,7 +242,8 @@ func (r *reader) validGlob(n ast.Node, glob string) bool {
 	before := r.alternatives
 	r.alternatives += alternatives(glob)
 	if before <= maxGlobs && r.alternatives > maxGlobs {
-		r.errorf(n, "the configuration has more than %d globs; each alternative in braces counts, so use wildcards instead", maxGlobs)
+		r.errorf(n, "the configuration has more than %d globs; "+
+			"each alternative in braces counts, so use wildcards instead", maxGlobs)
 	}
 	return r.alternatives <= maxGlobs
 }
@@ -269,7 +275,8 @@ func (r *reader) existing(n ast.Node, kind, what string, to *string) {
 		r.errorf(n, "%s names %q, which is not a Markdown file: rename it so that it ends in .md", what, *to)
 		return
 	}
-	r.config.files = append(r.config.files, requiredFile{locatedGlob{*to, r.errorAt(n, "there is no %s %q; create it, or correct the %s setting", kind, *to, what)}, kind == "folder"})
+	missing := r.errorAt(n, "there is no %s %q; create it, or correct the %s setting", kind, *to, what)
+	r.config.files = append(r.config.files, requiredFile{locatedGlob{*to, missing}, kind == "folder"})
 }
 
 // isBelowRoot reports whether a path or glob stays below the corpus root, as it is
@@ -312,7 +319,8 @@ func (r *reader) severity(n ast.Node) {
 		}
 		severity, known := diag.ParseSeverity(name)
 		if !known {
-			r.errorf(pair.Value, "%q isn't a severity (error, warning, info, off)%s", name, r.known.DidYouMean(name, []string{"error", "warning", "info", "off"}))
+			suggestion := r.known.DidYouMean(name, []string{"error", "warning", "info", "off"})
+			r.errorf(pair.Value, "%q isn't a severity (error, warning, info, off)%s", name, suggestion)
 			continue
 		}
 		r.config.Severity[rule] = severity
@@ -347,13 +355,18 @@ func (r *reader) ignores(n ast.Node) {
 		for _, part := range []struct {
 			name  string
 			there bool
-		}{{"rule", ignore.Rule != ""}, {"paths", len(ignore.Paths) > 0}, {"reason", plaintext.HasAlphanumeric(ignore.Reason)}} {
+		}{
+			{"rule", ignore.Rule != ""},
+			{"paths", len(ignore.Paths) > 0},
+			{"reason", plaintext.HasAlphanumeric(ignore.Reason)},
+		} {
 			if !part.there {
 				missing = append(missing, part.name)
 			}
 		}
 		if len(missing) > 0 {
-			r.errorf(n, "each entry in ignores needs a rule, paths, and a reason, but this one has no %s", strings.Join(missing, " and no "))
+			r.errorf(n, "each entry in ignores needs a rule, paths, and a reason, but this one has no %s",
+				strings.Join(missing, " and no "))
 			return
 		}
 		r.config.Ignores = append(r.config.Ignores, ignore)
@@ -384,7 +397,11 @@ func (r *reader) exports(pair *ast.MappingValueNode) {
 }
 
 func (r *reader) site(n ast.Node) {
-	fields := map[string]*string{"title": &r.config.Site.Title, "baseURL": &r.config.Site.BaseURL, "repository": &r.config.Site.Repository}
+	fields := map[string]*string{
+		"title":      &r.config.Site.Title,
+		"baseURL":    &r.config.Site.BaseURL,
+		"repository": &r.config.Site.Repository,
+	}
 	for _, pair := range r.pairs(n, "site") {
 		name := pair.Key.GetToken().Value
 		if name == "exports" {
@@ -392,7 +409,8 @@ func (r *reader) site(n ast.Node) {
 			continue
 		}
 		if name == "nav" {
-			r.config.Site.Nav, r.config.Origins["site.nav"] = r.nav(pair.Value), r.origin(pair.Key)
+			r.config.Site.Nav = r.nav(pair.Value)
+			r.config.Origins["site.nav"] = r.origin(pair.Key)
 			continue
 		}
 		if name == "synonyms" {

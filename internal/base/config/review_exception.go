@@ -82,7 +82,8 @@ func (r *reader) exception(n ast.Node) {
 	switch {
 	case len(r.problems) > before:
 	case e.Item == "":
-		r.errorf(n, "this exception has no item; add a principle or the id of a violation, as in “item: path-traversal”")
+		r.errorf(n, "this exception has no item; "+
+			"add a principle or the id of a violation, as in “item: path-traversal”")
 	case !plaintext.HasAlphanumeric(e.Reason):
 		r.errorf(n, "this exception has no reason; add “reason:”, and say why the rule doesn't apply")
 	case !hasUntil:

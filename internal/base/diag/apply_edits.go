@@ -15,7 +15,11 @@ func Apply(file *source.File, edits []Edit) ([]byte, []Edit) {
 	content := file.Content()
 	edits = slices.Clone(edits)
 	slices.SortStableFunc(edits, func(a, b Edit) int {
-		return cmp.Or(cmp.Compare(a.Span.Start, b.Span.Start), cmp.Compare(a.Span.End, b.Span.End), cmp.Compare(a.Text, b.Text))
+		return cmp.Or(
+			cmp.Compare(a.Span.Start, b.Span.Start),
+			cmp.Compare(a.Span.End, b.Span.End),
+			cmp.Compare(a.Text, b.Text),
+		)
 	})
 	var out []byte
 	var made []Edit

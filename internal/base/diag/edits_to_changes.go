@@ -25,7 +25,8 @@ func Changes(edits []Edit) []source.Change {
 // AppendInsertion adds an insertion to a list of edits. If the list has one for the same place, it
 // extends that one, because [Apply] would skip the second.
 func AppendInsertion(edits []Edit, e Edit) []Edit {
-	if i := slices.IndexFunc(edits, func(other Edit) bool { return other.File == e.File && other.Span == e.Span }); i >= 0 {
+	samePlace := func(other Edit) bool { return other.File == e.File && other.Span == e.Span }
+	if i := slices.IndexFunc(edits, samePlace); i >= 0 {
 		edits[i].Text += e.Text
 		return edits
 	}

@@ -74,7 +74,9 @@ const maxOmittedSize = 256 << 20
 
 // ReadOmitted returns the files of [Checkout.Omitted]. Links and the files that read selects have their content,
 // unless a partial clone lacks it or it is too large. All others have [fs.ModeIrregular], so that reading fails.
-func (r *Repository) ReadOmitted(ctx context.Context, entries []IndexEntry, read func(string) bool) (fstest.MapFS, error) {
+func (r *Repository) ReadOmitted(
+	ctx context.Context, entries []IndexEntry, read func(string) bool,
+) (fstest.MapFS, error) {
 	files := fstest.MapFS{}
 	var wanted []IndexEntry
 	var ids []string
@@ -89,7 +91,8 @@ func (r *Repository) ReadOmitted(ctx context.Context, entries []IndexEntry, read
 		return files, nil
 	}
 	// Only this form of the command never fetches what a partial clone lacks.
-	list, err := r.run(ctx, "cat-file", "--batch-all-objects", "--unordered", "--batch-check=%(objectname) %(objectsize)")
+	list, err := r.run(ctx, "cat-file", "--batch-all-objects", "--unordered",
+		"--batch-check=%(objectname) %(objectsize)")
 	if err != nil {
 		return nil, err
 	}

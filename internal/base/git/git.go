@@ -96,7 +96,11 @@ func namedRepository(ctx context.Context) ([]string, bool) {
 // safeOptions keeps git from running programs that the configuration of a repository names.
 // A commit can contain a folder that looks like a bare repository with such a
 // configuration.
-var safeOptions = []string{"-c", "core.fsmonitor=false", "-c", "safe.bareRepository=explicit", "-c", "log.showSignature=false"}
+var safeOptions = []string{
+	"-c", "core.fsmonitor=false",
+	"-c", "safe.bareRepository=explicit",
+	"-c", "log.showSignature=false",
+}
 
 // run returns the output of a git command. An error includes git's message.
 func (r *Repository) run(ctx context.Context, args ...string) ([]byte, error) {
@@ -140,7 +144,8 @@ func (r *Repository) Commit(ctx context.Context, rev string) (string, error) {
 	case err == nil:
 		return strings.TrimSpace(string(out)), nil
 	case r.shallow(ctx):
-		return "", fmt.Errorf("there is no revision %q; this clone is shallow, so fetch the revision and its history first", rev)
+		return "", fmt.Errorf("there is no revision %q; "+
+			"this clone is shallow, so fetch the revision and its history first", rev)
 	}
 	if _, err := r.run(ctx, "rev-parse", "--verify", "--quiet", "HEAD"); err != nil {
 		return "", fmt.Errorf("there is no revision %q: the repository has no commits yet", rev)
@@ -165,7 +170,8 @@ func (r *Repository) MergeBase(ctx context.Context, rev string) (string, error) 
 	case err == nil:
 		return strings.TrimSpace(string(out)), nil
 	case r.shallow(ctx):
-		return "", fmt.Errorf("this clone is shallow and doesn't contain the merge base of HEAD and %s; run git fetch --unshallow", rev)
+		return "", fmt.Errorf("this clone is shallow and doesn't contain the merge base of HEAD and %s; "+
+			"run git fetch --unshallow", rev)
 	}
 	return "", fmt.Errorf("HEAD and %s have no common commit", rev)
 }
@@ -186,7 +192,8 @@ func (r *Repository) AllFiles(ctx context.Context, commit string) ([]string, err
 		out, err := r.run(ctx, "ls-tree", "-r", "-z", "--name-only", "--full-tree", commit)
 		return slices.Sorted(slices.Values(splitNames(string(out)))), err
 	}
-	entries, err := r.listIgnored(ctx, nil, "ls-files", "-t", "--cached", "--deleted", "--others", "--exclude-standard", "--full-name", "-z", ":/")
+	entries, err := r.listIgnored(ctx, nil,
+		"ls-files", "-t", "--cached", "--deleted", "--others", "--exclude-standard", "--full-name", "-z", ":/")
 	files := map[string]bool{}
 	for _, entry := range entries {
 		if status, name, _ := strings.Cut(entry, " "); status == "R" { // it follows the file's other entry

@@ -29,7 +29,8 @@ func (r *Repository) Ignored(ctx context.Context) (map[string]bool, error) {
 	}
 	nested := sync.OnceValues(func() ([]string, error) { return r.ignoredInNested(ctx) })
 	go nested() // both commands walk the whole folder
-	names, err := r.listIgnored(ctx, nil, "ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "-z")
+	names, err := r.listIgnored(ctx, nil,
+		"ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "-z")
 	more, nestedErr := nested()
 	names = append(names, more...)
 	err = cmp.Or(err, nestedErr)
@@ -96,7 +97,8 @@ func (r *Repository) listIgnored(ctx context.Context, input io.Reader, args ...s
 	case err == nil:
 		return splitNames(string(out)), nil
 	case ctx.Err() == nil && limited.Err() != nil:
-		return nil, fmt.Errorf("git took more than %v to list the ignored files in %s; simplify the patterns in .gitignore", ignoreTimeout, r.dir)
+		return nil, fmt.Errorf("git took more than %v to list the ignored files in %s; "+
+			"simplify the patterns in .gitignore", ignoreTimeout, r.dir)
 	}
 	return nil, fmt.Errorf("cannot list the files that git ignores in %s: %w", r.dir, err)
 }
@@ -104,7 +106,8 @@ func (r *Repository) listIgnored(ctx context.Context, input io.Reader, args ...s
 // IgnoredSince reports which paths git ignores because of a line that a .gitignore file didn't have
 // at a commit. The paths don't have to exist.
 func (r *Repository) IgnoredSince(ctx context.Context, commit string, paths []string) (map[string]bool, error) {
-	fields, err := r.listIgnored(ctx, strings.NewReader(strings.Join(paths, "\x00")), "check-ignore", "--verbose", "-z", "--stdin")
+	input := strings.NewReader(strings.Join(paths, "\x00"))
+	fields, err := r.listIgnored(ctx, input, "check-ignore", "--verbose", "-z", "--stdin")
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
 		return nil, nil // no path is ignored
 	}
@@ -121,7 +124,9 @@ func (r *Repository) IgnoredSince(ctx context.Context, commit string, paths []st
 			text, _ := r.run(ctx, "cat-file", "blob", commit+":"+file) // a new file had no lines
 			oldLines[file] = strings.Split(string(text), "\n")
 		}
-		out[name] = !slices.ContainsFunc(oldLines[file], func(line string) bool { return strings.TrimSpace(line) == strings.TrimSpace(pattern) })
+		out[name] = !slices.ContainsFunc(oldLines[file], func(line string) bool {
+			return strings.TrimSpace(line) == strings.TrimSpace(pattern)
+		})
 	}
 	return out, err
 }
@@ -129,7 +134,8 @@ func (r *Repository) IgnoredSince(ctx context.Context, commit string, paths []st
 // IgnoreFiles returns, for each of some paths that git ignores, the file with the pattern. Both are
 // relative to the folder, and a file outside of it is "..". The paths don't have to exist.
 func (r *Repository) IgnoreFiles(ctx context.Context, paths []string) (map[string]string, error) {
-	fields, err := r.listIgnored(ctx, strings.NewReader(strings.Join(paths, "\x00")), "check-ignore", "--verbose", "-z", "--stdin")
+	input := strings.NewReader(strings.Join(paths, "\x00"))
+	fields, err := r.listIgnored(ctx, input, "check-ignore", "--verbose", "-z", "--stdin")
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
 		return nil, nil // no path is ignored
 	}
@@ -139,7 +145,9 @@ func (r *Repository) IgnoreFiles(ctx context.Context, paths []string) (map[strin
 		if !inFolder {
 			file = ".."
 		}
-		if pattern, name := fields[2], fields[3]; !strings.HasPrefix(pattern, "!") {
+		pattern := fields[2]
+		name := fields[3]
+		if !strings.HasPrefix(pattern, "!") {
 			files[name] = file
 		}
 	}

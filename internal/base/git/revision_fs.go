@@ -29,7 +29,8 @@ const (
 func (r *Repository) Tree(ctx context.Context, commit string, also ...string) (fs.FS, error) {
 	tree := fstest.MapFS{} // the standard library's only in-memory file system
 	return tree, r.addTree(ctx, tree, "", commit, func(name string) bool {
-		return source.IsMarkdown(name) || strings.EqualFold(path.Ext(name), ".svg") || slices.Contains(also, name) || lockfile.Contains(name)
+		isSVG := strings.EqualFold(path.Ext(name), ".svg")
+		return source.IsMarkdown(name) || isSVG || slices.Contains(also, name) || lockfile.Contains(name)
 	})
 }
 
@@ -38,7 +39,9 @@ func (r *Repository) Tree(ctx context.Context, commit string, also ...string) (f
 const MaxFileSize = 4 << 20
 
 // addTree adds the files of a commit to a folder of a tree.
-func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, commit string, read func(string) bool) error {
+func (r *Repository) addTree(
+	ctx context.Context, tree fstest.MapFS, folder, commit string, read func(string) bool,
+) error {
 	list, err := r.run(ctx, "ls-tree", "-r", "-l", "-z", "--full-tree", commit, "--", "./"+r.prefix)
 	if err != nil {
 		return err
@@ -91,7 +94,9 @@ func (r *Repository) addTree(ctx context.Context, tree fstest.MapFS, folder, com
 }
 
 // addSubmodule adds the files of a submodule, if it is checked out.
-func (r *Repository) addSubmodule(ctx context.Context, tree fstest.MapFS, local, name, commit string, read func(string) bool) error {
+func (r *Repository) addSubmodule(
+	ctx context.Context, tree fstest.MapFS, local, name, commit string, read func(string) bool,
+) error {
 	sub, err := Open(ctx, filepath.Join(r.dir, filepath.FromSlash(local)))
 	if err != nil || sub.prefix != "" { // the folder is gone, or empty and so a part of r itself
 		return nil

@@ -15,7 +15,8 @@ import (
 
 // Errors of [TryLockDir].
 var (
-	ErrLocked           = errors.New("its folder is locked by another program, probably another atelier command; wait for it to finish, then try again")
+	ErrLocked = errors.New("its folder is locked by another program, probably another atelier command; " +
+		"wait for it to finish, then try again")
 	ErrLocksUnsupported = errors.New("this file system doesn't support locks")
 )
 

@@ -74,7 +74,8 @@ const maxLinks = 40
 // followLinks resolves every symbolic link in a path within root. The path doesn't have to exist.
 // A path that leads out of root or into .git is an error, because a pull request can add links.
 func followLinks(root *os.Root, name string) (string, error) {
-	outside := fmt.Errorf("cannot write %s: it is a symbolic link that points outside the corpus; replace the link with the file itself", name)
+	outside := fmt.Errorf("cannot write %s: it is a symbolic link that points outside the corpus; "+
+		"replace the link with the file itself", name)
 	resolved := "."
 	rest := strings.Split(name, "/")
 	links := 0

@@ -61,7 +61,8 @@ func (r *replacement) recover(old, new string) error {
 	if new == "" || r.isUnmodified(r.temp, before) || r.isUnmodified(r.temp, after) {
 		return r.Remove(r.temp)
 	}
-	return fmt.Errorf("%s may have text that was saved during an interrupted command; compare the two, then delete that copy", r.keepCopy())
+	return fmt.Errorf("%s may have text that was saved during an interrupted command; "+
+		"compare the two, then delete that copy", r.keepCopy())
 }
 
 // IsTempFile reports whether a base name belongs to a temporary file of this package.

@@ -15,7 +15,8 @@ import (
 )
 
 // ErrChanged means that a file wasn't written because it changed after it was read.
-var ErrChanged = errors.New("it changed while atelier was running, and nothing was written to it; run the command again")
+var ErrChanged = errors.New("it changed while atelier was running, and nothing was written to it; " +
+	"run the command again")
 
 // TestHookBeforeExchange is called right before a file is replaced. Only tests set it, to save
 // the file at the worst moment.
@@ -90,7 +91,11 @@ func (r *replacement) run() error {
 	case (current == nil) != (r.old == nil) || !bytes.Equal(current, r.old):
 		return ErrChanged
 	}
-	if err := r.writeTemp(func(w io.Writer) error { _, err := w.Write(r.new); return err }); err != nil {
+	writeNew := func(w io.Writer) error {
+		_, err := w.Write(r.new)
+		return err
+	}
+	if err := r.writeTemp(writeNew); err != nil {
 		_ = r.Remove(r.temp)
 		return err
 	}
@@ -203,7 +208,9 @@ func (r *replacement) restore(ours []byte) error {
 		_ = r.Remove(r.temp)
 		return ErrChanged
 	}
-	return fmt.Errorf("it was saved more than once while atelier was running. It has the newest text, and %s has an earlier version; compare the two, then delete the earlier version", r.keepCopy())
+	return fmt.Errorf("it was saved more than once while atelier was running. "+
+		"It has the newest text, and %s has an earlier version; compare the two, then delete the earlier version",
+		r.keepCopy())
 }
 
 // keepCopy gives the temporary file a name that no command deletes, and returns that name.

@@ -13,13 +13,16 @@ func YAMLTooDeep(text string) int {
 	start := 0
 	for line := range strings.Lines(text) {
 		marks := 0
-		for rest, at := line, start; strings.HasPrefix(rest, "- ") || strings.HasPrefix(rest, "? ") || strings.HasPrefix(rest, " "); rest, at = rest[1:], at+1 {
-			if rest[0] == ' ' {
+		for i := range len(line) {
+			if line[i] == ' ' {
 				continue
+			}
+			if !strings.HasPrefix(line[i:], "- ") && !strings.HasPrefix(line[i:], "? ") {
+				break
 			}
 			marks++
 			if marks > MaxYAMLDepth {
-				return at
+				return start + i
 			}
 		}
 		for i := range len(line) {

@@ -101,7 +101,8 @@ func qualifiedName(name xml.Name) string {
 
 // activeElements are the SVG and HTML elements that run scripts or load pages.
 var activeElements = []string{
-	"script", "handler", "listener", "iframe", "frame", "object", "embed", "applet", "link", "meta", "base", "form", "portal",
+	"script", "handler", "listener", "iframe", "frame", "object", "embed", "applet",
+	"link", "meta", "base", "form", "portal",
 }
 
 func checkToken(token xml.Token) error {

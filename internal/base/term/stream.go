@@ -180,7 +180,8 @@ func (s *Stream) Send(format string, content []byte) error {
 		to = s
 	case s.GitHubRunner && !isRegularFile(s.Out):
 		if command := runnerCommand.Find(content); command != nil {
-			return fmt.Errorf("the output contains %q, which the GitHub runner would run as a command; write the output to a file", command)
+			return fmt.Errorf("the output contains %q, which the GitHub runner would run as a command; "+
+				"write the output to a file", command)
 		}
 	}
 	_, err := to.Write(content)

@@ -111,7 +111,8 @@ func (w *Watcher) listen(ctx context.Context) error {
 			if event.Op == fsnotify.Chmod && runtime.GOOS == "darwin" {
 				continue // Spotlight changes the attributes of every file that is written
 			}
-			if name := filepath.Clean(event.Name); (name == w.Dir || name == dir) && event.Op&(fsnotify.Write|fsnotify.Chmod) != event.Op {
+			name := filepath.Clean(event.Name)
+			if (name == w.Dir || name == dir) && event.Op&(fsnotify.Write|fsnotify.Chmod) != event.Op {
 				return errGone
 			}
 			if !w.isRelevant(dir, event.Name) {
