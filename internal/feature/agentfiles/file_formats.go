@@ -51,7 +51,8 @@ const (
 
 const (
 	agentsTitle      = "# Instructions for coding agents\n\n"
-	skillFrontMatter = "---\nname: atelier-review\ndescription: Review a change against this team's engineering rules. " +
+	skillFrontMatter = "---\nname: atelier-review\n" +
+		"description: Review a change against this team's engineering rules. " +
 		"Use this before you finish a change or when you review a pull request.\n---\n\n"
 	instruction = "Follow these principles. In a review, also report each breach that the change introduces, " +
 		"and cite its principle.\n"
@@ -198,7 +199,8 @@ func (r *renderer) bugbot() {
 		}
 		total += len(f.block())
 		if total > maxBugbotTotal {
-			r.warn("the rules have %d bytes, but Bugbot reads only %d per review; use fewer domains", total, maxBugbotTotal)
+			r.warn("the rules have %d bytes, but Bugbot reads only %d per review; use fewer domains",
+				total, maxBugbotTotal)
 		}
 	}
 	r.files = append(r.files, f)

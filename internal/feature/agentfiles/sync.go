@@ -109,7 +109,8 @@ func Sync(c *corpus.Corpus, project fs.FS, want State) (*Plan, error) {
 	if !reflect.DeepEqual(plan.State, last) || len(chosen) == 0 {
 		var content bytes.Buffer
 		_ = jsonio.Write(&content, plan.State) // writing strings to memory doesn't fail
-		plan.Changes = append(plan.Changes, source.Change{Path: StateFile, Old: lastContent, New: content.Bytes(), Delete: len(chosen) == 0})
+		change := source.Change{Path: StateFile, Old: lastContent, New: content.Bytes(), Delete: len(chosen) == 0}
+		plan.Changes = append(plan.Changes, change)
 	}
 	plan.Changes = source.MergeChanges(plan.Changes...)
 	return plan, nil
@@ -149,7 +150,8 @@ func readState(project fs.FS) (state State, content []byte, err error) {
 		return State{}, nil, err
 	}
 	if json.Unmarshal(content, &state) != nil || len(state.Tools) == 0 {
-		return State{}, content, fmt.Errorf("%s has no valid list of tools; choose them again with atelier agents sync --for", StateFile)
+		return State{}, content, fmt.Errorf("%s has no valid list of tools; "+
+			"choose them again with atelier agents sync --for", StateFile)
 	}
 	return state, content, nil
 }
@@ -180,7 +182,8 @@ func chooseTools(project fs.FS, names []string) ([]tool, error) {
 		_, err := fs.Lstat(project, name)
 		return err == nil
 	}
-	return xslices.Filter(tools, func(t tool) bool { return t.signs == nil || slices.ContainsFunc(t.signs, exists) }), nil
+	isUsed := func(t tool) bool { return t.signs == nil || slices.ContainsFunc(t.signs, exists) }
+	return xslices.Filter(tools, isUsed), nil
 }
 
 func toolNames(list []tool) []string { return xslices.Map(list, func(t tool) string { return t.name }) }
@@ -209,7 +212,9 @@ func (p *Plan) addFiles(project fs.FS, wanted []file) error {
 			return err
 		}
 		if f.maxSize > 0 && len(change.New) > f.maxSize {
-			p.Warnings = append(p.Warnings, fmt.Sprintf("%s has %d bytes, but agents may read only the first %d; shorten its text", f.path, len(change.New), f.maxSize))
+			warning := fmt.Sprintf("%s has %d bytes, but agents may read only the first %d; shorten its text",
+				f.path, len(change.New), f.maxSize)
+			p.Warnings = append(p.Warnings, warning)
 		}
 		p.Changes = append(p.Changes, change)
 	}
@@ -242,7 +247,8 @@ func resolve(project fs.FS, name string) (string, error) {
 	case err == nil && slices.ContainsFunc(strings.Split(target, "/"), safefs.IsGitDir):
 		return "", safefs.GitDirError(name)
 	case err != nil || path.Ext(target) != path.Ext(name):
-		return "", fmt.Errorf("a symbolic link in %s doesn't lead to a Markdown file in this folder; remove the link", name)
+		return "", fmt.Errorf("a symbolic link in %s doesn't lead to a Markdown file in this folder; "+
+			"remove the link", name)
 	}
 	return target, nil
 }

@@ -90,9 +90,11 @@ func Compare(before, after *corpus.Corpus) *Diff {
 	c.principles = c.matchPrinciples()
 	c.rename = c.renames().Replace
 	compareAll(c, c.documents, func(d *corpus.Document) target { return target{Document: d} }, c.compareDocument)
-	compareAll(c, newMatch(before.Cores, after.Cores).by((*corpus.Core).ID), func(core *corpus.Core) target { return target{Core: core} }, c.compareCore)
+	cores := newMatch(before.Cores, after.Cores).by((*corpus.Core).ID)
+	compareAll(c, cores, func(core *corpus.Core) target { return target{Core: core} }, c.compareCore)
 	compareAll(c, c.principles, func(p *corpus.Principle) target { return target{Principle: p} }, c.comparePrinciple)
-	compareAll(c, c.patterns, func(a *corpus.AntiPattern) target { return target{AntiPattern: a} }, c.compareAntiPattern)
+	patternTarget := func(a *corpus.AntiPattern) target { return target{AntiPattern: a} }
+	compareAll(c, c.patterns, patternTarget, c.compareAntiPattern)
 	c.compareViolations()
 	c.compareRemainingText()
 	slices.SortStableFunc(c.Changes, compareChanges)
@@ -155,7 +157,9 @@ func (c *comparison) successor(removed target) string {
 // changed reports a change to an item that is in both revisions.
 func (c *comparison) changed(action Action, old, now target, before, after string) {
 	d := now.definition()
-	change := &Change{Kind: d.kind, Action: action, Name: d.name, Before: old.definition().side(before), After: d.side(after)}
+	change := &Change{Kind: d.kind, Action: action, Name: d.name}
+	change.Before = old.definition().side(before)
+	change.After = d.side(after)
 	if action == Reworded {
 		change.Words = textdiff.Words(before, after)
 		change.Before.explained = old.definition().body

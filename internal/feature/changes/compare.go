@@ -65,10 +65,12 @@ func (c *comparison) definitions(old, now target, before, after *parse.Definitio
 func (c *comparison) compareTrace(before, after *corpus.Principle) {
 	change := &Change{Kind: Trace, Name: after.Name()}
 	if before.Trace != nil {
-		change.Before = side(before.Document, before.Trace.Span, strings.Join(corpus.CoreIDs(before.Trace.Numbers), ", "))
+		cores := strings.Join(corpus.CoreIDs(before.Trace.Numbers), ", ")
+		change.Before = side(before.Document, before.Trace.Span, cores)
 	}
 	if after.Trace != nil {
-		change.After = side(after.Document, after.Trace.Span, strings.Join(corpus.CoreIDs(after.Trace.Numbers), ", "))
+		cores := strings.Join(corpus.CoreIDs(after.Trace.Numbers), ", ")
+		change.After = side(after.Document, after.Trace.Span, cores)
 	}
 	switch {
 	case before.Trace == nil && after.Trace == nil:
@@ -102,7 +104,8 @@ func (c *comparison) compareViolations() {
 		for before, after := range m.now {
 			c.compareRow(before, after)
 		}
-		left.removed, left.added = append(left.removed, m.removed...), append(left.added, m.added...)
+		left.removed = append(left.removed, m.removed...)
+		left.added = append(left.added, m.added...)
 	}
 	added := map[*corpus.Document]bool{}
 	for _, d := range c.documents.added {
@@ -113,7 +116,8 @@ func (c *comparison) compareViolations() {
 		return c.current(v.Document, v.Document.Domain.Path) + "\x00" + c.rowText(v)
 	})
 	for before, after := range left.now {
-		c.add(&Change{Kind: Violation, Action: Moved, Name: after.Document.Path, Before: rowSide(before), After: rowSide(after)})
+		name := after.Document.Path
+		c.add(&Change{Kind: Violation, Action: Moved, Name: name, Before: rowSide(before), After: rowSide(after)})
 	}
 	// The rows of a removed or added document aren't separate changes.
 	for _, v := range left.removed {
@@ -151,15 +155,19 @@ func (c *comparison) rowText(v *corpus.Violation) string {
 func rowSide(v *corpus.Violation) *Side { return side(v.Document, v.Span, plaintext.OneLine(v.Text)) }
 
 func (c *comparison) compareRow(before, after *corpus.Violation) {
+	name := after.Document.Path
 	old := rowSide(before)
 	now := rowSide(after)
 	if !c.same(old.Text, now.Text) {
-		c.add(&Change{Kind: Violation, Action: Reworded, Name: after.Document.Path, Before: old, After: now, Words: textdiff.Words(old.Text, now.Text)})
+		words := textdiff.Words(old.Text, now.Text)
+		c.add(&Change{Kind: Violation, Action: Reworded, Name: name, Before: old, After: now, Words: words})
 	}
 	oldPrimary, oldSecondary := before.Breaches()
 	primary, secondary := after.Breaches()
 	if !sameSet(oldPrimary, primary, c.identity) || !sameSet(oldSecondary, secondary, c.identity) {
-		c.add(&Change{Kind: Violation, Action: Changed, Name: after.Document.Path, Before: withBreaches(before), After: withBreaches(after)})
+		was := withBreaches(before)
+		is := withBreaches(after)
+		c.add(&Change{Kind: Violation, Action: Changed, Name: name, Before: was, After: is})
 	}
 }
 
@@ -198,7 +206,9 @@ func (c *comparison) compareAntiPattern(old, now target) {
 	if a.ID != b.ID {
 		c.changed(Renamed, old, now, a.ID, b.ID)
 	}
-	if before, after := plaintext.OneLine(a.Summary), plaintext.OneLine(b.Summary); !c.same(before, after) {
+	before := plaintext.OneLine(a.Summary)
+	after := plaintext.OneLine(b.Summary)
+	if !c.same(before, after) {
 		c.changed(Reworded, old, now, before, after)
 	}
 	if !sameSet(a.Breaches, b.Breaches, c.target) || !sameSet(a.Compounds, b.Compounds, c.target) {
@@ -227,12 +237,14 @@ func (c *comparison) compareReferences(before, after *corpus.Document) {
 	now := c.firstReferences(after)
 	for key, ref := range old {
 		if now[key] == nil {
-			c.add(&Change{Kind: Reference, Action: Removed, Name: before.Path, Before: side(before, ref.Span, describeTarget(ref))})
+			removed := side(before, ref.Span, describeTarget(ref))
+			c.add(&Change{Kind: Reference, Action: Removed, Name: before.Path, Before: removed})
 		}
 	}
 	for key, ref := range now {
 		if old[key] == nil {
-			c.add(&Change{Kind: Reference, Action: Added, Name: after.Path, After: side(after, ref.Span, describeTarget(ref))})
+			added := side(after, ref.Span, describeTarget(ref))
+			c.add(&Change{Kind: Reference, Action: Added, Name: after.Path, After: added})
 		}
 	}
 }

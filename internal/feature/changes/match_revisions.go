@@ -40,8 +40,11 @@ func (m *match[T]) by(key func(*T) string) *match[T] {
 	return m.dropPaired()
 }
 
-// byWords pairs items with similar texts. If rank isn't nil, it adjusts the similarity.
-func (m *match[T]) byWords(text func(*T) string, least float64, rank func(old, now *T, similar float64) float64) *match[T] {
+// A ranking adjusts the similarity of two items.
+type ranking[T any] func(old, now *T, similar float64) float64
+
+// byWords pairs items with similar texts. The ranking may be nil.
+func (m *match[T]) byWords(text func(*T) string, least float64, rank ranking[T]) *match[T] {
 	old := fuzzy.CountEach(m.removed, text)
 	now := fuzzy.CountEach(m.added, text)
 	similarity := func(i, j int) float64 {
@@ -59,17 +62,20 @@ func (m *match[T]) byWords(text func(*T) string, least float64, rank func(old, n
 func (m *match[T]) dropPaired() *match[T] {
 	paired := map[*T]bool{}
 	for old, now := range m.now {
-		paired[old], paired[now] = true, true
+		paired[old] = true
+		paired[now] = true
 	}
 	single := func(item *T) bool { return !paired[item] }
-	m.removed, m.added = xslices.Filter(m.removed, single), xslices.Filter(m.added, single)
+	m.removed = xslices.Filter(m.removed, single)
+	m.added = xslices.Filter(m.added, single)
 	return m
 }
 
 // matchDocuments pairs documents by path, and the rest by title or text.
 func matchDocuments(before, after *corpus.Corpus) *match[corpus.Document] {
 	m := newMatch(before.Documents, after.Documents).by(func(d *corpus.Document) string { return d.Path })
-	return m.byWords(func(d *corpus.Document) string { return d.File.Text }, alike, func(old, now *corpus.Document, similar float64) float64 {
+	text := func(d *corpus.Document) string { return d.File.Text }
+	return m.byWords(text, alike, func(old, now *corpus.Document, similar float64) float64 {
 		switch {
 		case old.Kind != now.Kind:
 			return 0
@@ -108,7 +114,8 @@ func (c *comparison) matchPrinciples() *match[corpus.Principle] {
 	text := func(p *corpus.Principle) string { return p.Document.StatementText(p.Definition) }
 	for _, d := range c.Old.FormatDomains() {
 		all.removed = append(all.removed, d.Principles...)
-		maps.Copy(all.now, newMatch(d.Principles, defined[c.documents.now[d.First]]).byWords(text, nearlySame, rankPrinciples).now)
+		m := newMatch(d.Principles, defined[c.documents.now[d.First]]).byWords(text, nearlySame, rankPrinciples)
+		maps.Copy(all.now, m.now)
 	}
 	return all.dropPaired()
 }

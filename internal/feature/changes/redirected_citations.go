@@ -100,7 +100,8 @@ func redirectedIn(before, after *corpus.Document, successors map[Cited]Cited) []
 			meant := was.counterpart(now, i)
 			successor, displaced := successors[meant]
 			// If citations were added or removed, citing the successor shows that the author knows it.
-			updated := len(was.citations) != len(now.citations) && now.cites(successor.Name) && !was.cites(successor.Name)
+			countChanged := len(was.citations) != len(now.citations)
+			updated := countChanged && now.cites(successor.Name) && !was.cites(successor.Name)
 			sameMeaning := c.target == successor || c.target.Title == meant.Title
 			if displaced && meant.Number == c.target.Number && !sameMeaning && !updated && !c.deliberate {
 				out = append(out, RedirectedCitation{after.File, c.span, meant, c.target, successor})
@@ -155,7 +156,8 @@ func passagesOf(d *corpus.Document) []*passage {
 			last = span
 		}
 		p := out[len(out)-1]
-		if n := len(p.citations); n > 0 && ref.Mention != nil && ref.Mention.Range && p.citations[n-1].target.Number == 1 {
+		endsRange := ref.Mention != nil && ref.Mention.Range
+		if n := len(p.citations); n > 0 && endsRange && p.citations[n-1].target.Number == 1 {
 			p.citations[n-1].deliberate = true
 		}
 		p.citations = append(p.citations, citation{ref.Span, target, hasTitle(ref, target.Title)})
@@ -171,9 +173,11 @@ func citedBy(ref *corpus.Reference) Cited {
 		return citedPrinciple(ref.Principle)
 	case ref.Core != nil:
 		return citedCore(ref.Core)
-	case ref.Anchor != "" && ref.Target != nil && ref.Target.Kind == corpus.KindFirstPrinciples && ref.Target.Domain != nil:
+	case ref.Anchor != "" && ref.Target != nil && ref.Target.Kind == corpus.KindFirstPrinciples &&
+		ref.Target.Domain != nil:
 		principles := ref.Target.Domain.Principles
-		if i := slices.IndexFunc(principles, func(p *corpus.Principle) bool { return p.Anchor() == ref.Anchor }); i >= 0 {
+		i := slices.IndexFunc(principles, func(p *corpus.Principle) bool { return p.Anchor() == ref.Anchor })
+		if i >= 0 {
 			return citedPrinciple(principles[i])
 		}
 	}

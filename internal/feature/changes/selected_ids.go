@@ -50,10 +50,12 @@ func changeLostID(p *check.Pass) {
 			found = diag.At(owner.Document.File, owner.TitleSpan, old.Name()).
 				Say("the id “%s” meant %s, but now means %s",
 					old.Name(), rules.InQuotes(old.Title), rules.InQuotes(owner.Title)).
-				Help("restore the id, and give the new rule an unused one; otherwise, update its citations and exceptions")
+				Help("restore the id, and give the new rule an unused one; " +
+					"otherwise, update its citations and exceptions")
 		case successor != nil && successor.ID() == old.ID():
 			found = diag.At(successor.Document.File, successor.TitleSpan, old.Name()).
-				Say("this change moves “%s” from the domain %s to %s", old.ID(), old.Domain.Name, successor.Domain.Name).
+				Say("this change moves “%s” from the domain %s to %s",
+					old.ID(), old.Domain.Name, successor.Domain.Name).
 				Help("if you renamed its file, keep the name with “domain: %s” in the setting “principles”; "+
 					"otherwise, update its exceptions, and the repositories that import it", old.Domain.Name)
 		case successor != nil:

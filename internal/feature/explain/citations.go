@@ -41,7 +41,7 @@ func (e *explainer) citations(refs []*corpus.Reference) {
 			if i, ok := places[key]; !ok {
 				places[key] = len(quotes)
 				quotes = append(quotes, entry{ref.From.Path + ":" + line, text})
-			} else if place := quotes[i].place; !strings.HasSuffix(place, ":"+line) && !strings.HasSuffix(place, ", "+line) {
+			} else if !endsWithLine(quotes[i].place, line) {
 				quotes[i].place += ", " + line
 			}
 		}
@@ -98,4 +98,9 @@ func linkQuote(ref *corpus.Reference) string {
 		}
 	}
 	return ""
+}
+
+// endsWithLine reports whether a place, such as "a.md:3, 7", ends with a line number.
+func endsWithLine(place, line string) bool {
+	return strings.HasSuffix(place, ":"+line) || strings.HasSuffix(place, ", "+line)
 }

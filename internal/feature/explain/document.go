@@ -32,7 +32,8 @@ func (e *explainer) writeDomain(d *corpus.Domain) {
 	e.list("Principles", principles)
 	for _, doc := range d.Documents {
 		if doc != d.First && !d.Selected() {
-			documents = append(documents, entry{doc.Path, fmt.Sprintf("%s, with %s", doc.Title, plaintext.Count(len(doc.Violations()), "violation"))})
+			violations := plaintext.Count(len(doc.Violations()), "violation")
+			documents = append(documents, entry{doc.Path, fmt.Sprintf("%s, with %s", doc.Title, violations)})
 		}
 	}
 	e.list("Applied in", documents)
@@ -134,7 +135,8 @@ func mentionList(mentions []*parse.Mention) string {
 
 // outline lists the sections of a document below its title.
 func (e *explainer) outline(d *corpus.Document) {
-	sections := xslices.Filter(d.Sections, func(s *parse.Section) bool { return s.Level > 1 && s.Level < 4 && !s.Block.Generated })
+	isListed := func(s *parse.Section) bool { return s.Level > 1 && s.Level < 4 && !s.Block.Generated }
+	sections := xslices.Filter(d.Sections, isListed)
 	if len(sections) == 0 {
 		return
 	}

@@ -90,7 +90,8 @@ func unknown(name string, known []string) error {
 	if near := nearest(name, known); near != "" {
 		return fmt.Errorf("%w %q%s", ErrUnknown, name, near)
 	}
-	return fmt.Errorf("%w %q; try a rule (link/dangling), a principle (messaging P4), a core principle (C3), an id (D-062), an anti-pattern, a domain, or a document's path", ErrUnknown, name)
+	return fmt.Errorf("%w %q; try a rule (link/dangling), a principle (messaging P4), a core principle (C3), "+
+		"an id (D-062), an anti-pattern, a domain, or a document's path", ErrUnknown, name)
 }
 
 // nearest suggests the closest known name. A very short name is close to too many names.

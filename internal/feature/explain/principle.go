@@ -84,7 +84,8 @@ func (e *explainer) antiPatternsOf(p *corpus.Principle) {
 			continue
 		}
 		e.shown[location{a.Document, a.Row.Span}] = true
-		patterns = append(patterns, entry{at(a.Document.File, a.Span), fmt.Sprintf("%s (%s): %s", a.ID, how, a.Summary)})
+		text := fmt.Sprintf("%s (%s): %s", a.ID, how, a.Summary)
+		patterns = append(patterns, entry{at(a.Document.File, a.Span), text})
 	}
 	e.list("Anti-patterns", patterns)
 }
@@ -149,7 +150,8 @@ func (e *explainer) writeCores() {
 	var cores []entry
 	for _, core := range e.c.Cores {
 		derived := len(e.c.DerivedFrom(core))
-		cores = append(cores, entry{at(d.File, core.Section.Span), fmt.Sprintf("%s %s: the source of %s", core.ID(), core.Title, plaintext.Count(derived, "principle"))})
+		text := fmt.Sprintf("%s %s: the source of %s", core.ID(), core.Title, plaintext.Count(derived, "principle"))
+		cores = append(cores, entry{at(d.File, core.Section.Span), text})
 	}
 	e.list("Core principles", cores)
 	e.linked(d)

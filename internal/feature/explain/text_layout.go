@@ -74,7 +74,8 @@ func (e *explainer) status(d *corpus.Document) string {
 		return ""
 	}
 	e.shown[location{e.c.Manifest.Document, d.Row.Span}] = true
-	return fmt.Sprintf("%s (%s)", joinNonempty(d.Row.SinceText, d.Row.Status), at(e.c.Manifest.Document.File, d.Row.Row.Span))
+	place := at(e.c.Manifest.Document.File, d.Row.Row.Span)
+	return fmt.Sprintf("%s (%s)", joinNonempty(d.Row.SinceText, d.Row.Status), place)
 }
 
 // joinNonempty joins the nonempty parts with commas.

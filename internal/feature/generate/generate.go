@@ -79,7 +79,9 @@ func (g *Generator) Changes(c *corpus.Corpus, fsys fs.FS) ([]source.Change, erro
 	var out []source.Change
 	for _, d := range c.Documents {
 		if blocks := stale[d]; blocks != nil {
-			edits := xslices.Map(blocks, func(b *genblock.Block) diag.Edit { return diag.Edit{File: d.File, Span: b.Span, Text: b.Want} })
+			edits := xslices.Map(blocks, func(b *genblock.Block) diag.Edit {
+				return diag.Edit{File: d.File, Span: b.Span, Text: b.Want}
+			})
 			out = append(out, diag.Changes(edits)...)
 		}
 	}
@@ -96,7 +98,8 @@ func (g *Generator) Changes(c *corpus.Corpus, fsys fs.FS) ([]source.Change, erro
 		case err != nil:
 			return nil, fmt.Errorf("cannot read %s: %w", name, safefs.Cause(err))
 		default:
-			return nil, fmt.Errorf("%s has no atelier:begin markers, so nothing was written: put <!-- atelier:begin %s --> and <!-- atelier:end --> where the block belongs", name, page.Blocks[0])
+			return nil, fmt.Errorf("%s has no atelier:begin markers, so nothing was written: "+
+				"put <!-- atelier:begin %s --> and <!-- atelier:end --> where the block belongs", name, page.Blocks[0])
 		}
 	}
 	return out, nil

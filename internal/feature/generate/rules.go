@@ -41,7 +41,8 @@ func generatedStale(p *check.Pass) {
 // staleAgentFiles reports the files that "atelier agents sync" would change, as one group.
 func staleAgentFiles(p *check.Pass) {
 	changes, err := agentfiles.Refresh(p.Corpus)
-	if git, ok := p.Corpus.FS().(corpus.RepositoryFS); ok && len(changes) > 0 { // a new clone lacks the files that git ignores
+	// A new clone lacks the files that git ignores.
+	if git, ok := p.Corpus.FS().(corpus.RepositoryFS); ok && len(changes) > 0 {
 		ignored := git.WouldIgnore(xslices.Map(changes, func(c source.Change) string { return c.Path }))
 		changes = xslices.Filter(changes, func(c source.Change) bool { return !ignored[c.Path] })
 	}
@@ -65,7 +66,8 @@ func staleAgentFiles(p *check.Pass) {
 		d := diag.At(file, file.LineSpan(file.Line(marker)), change.Path).About(".").
 			Say("the agent file %s is %s", change.Path, problem).Help("run atelier agents sync")
 		if onlyEdits {
-			d.Correct("rewrite the block", source.Span{End: len(file.Text)}, source.NewFile(change.Path, change.New).Text)
+			rewritten := source.NewFile(change.Path, change.New)
+			d.Correct("rewrite the block", source.Span{End: len(file.Text)}, rewritten.Text)
 		}
 		d.Group = "agent files"
 		p.Report(d)
@@ -168,7 +170,8 @@ func missingBlocks(p *check.Pass) {
 			}
 			p.Report(diag.At(d.File, rules.TitleSpan(d), page.Blocks[i]).About(d.Path).
 				Say("this file has no generated block “%s”, so atelier can't keep it up to date", page.Blocks[i]).
-				Help("add the lines <!-- atelier:begin %s --> and <!-- atelier:end -->, then run %s", page.Blocks[i], generatingCommand(c.Config, d.Path)))
+				Help("add the lines <!-- atelier:begin %s --> and <!-- atelier:end -->, then run %s",
+					page.Blocks[i], generatingCommand(c.Config, d.Path)))
 		}
 	}
 	report(c.Config.Matrix, matrix.Pages)

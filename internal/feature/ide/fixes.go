@@ -50,9 +50,10 @@ func nameRemovedText(fix QuickFix) QuickFix {
 
 // groupFix returns the fix for all findings in the group of d, or nil if it adds nothing to that of d.
 func groupFix(findings map[string][]*diag.Diagnostic, d *diag.Diagnostic) *diag.Fix {
+	isInGroup := func(other *diag.Diagnostic) bool { return other.Rule == d.Rule && other.Group == d.Group }
 	var group []*diag.Diagnostic
 	for _, list := range findings {
-		group = append(group, xslices.Filter(list, func(other *diag.Diagnostic) bool { return other.Rule == d.Rule && other.Group == d.Group })...)
+		group = append(group, xslices.Filter(list, isInGroup)...)
 	}
 	diag.Sort(group)
 	fix := check.JoinFixes(group)

@@ -107,7 +107,9 @@ func References(c *corpus.Corpus, s *Symbol) []Location {
 	if s.violation != nil {
 		return rowsWithSameID(c, s.violation)
 	}
-	return xslices.Map(citations(c, s), func(ref *corpus.Reference) Location { return Location{ref.From.File, ref.Span} })
+	return xslices.Map(citations(c, s), func(ref *corpus.Reference) Location {
+		return Location{ref.From.File, ref.Span}
+	})
 }
 
 func citations(c *corpus.Corpus, s *Symbol) (found []*corpus.Reference) {

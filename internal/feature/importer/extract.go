@@ -83,7 +83,9 @@ func Extract(from Source, names []string) (*Copy, error) {
 		d := c.CurrentDomain(name)
 		if d == nil {
 			known := xslices.Map(c.Domains, func(d *corpus.Domain) string { return d.Name })
-			return nil, fmt.Errorf("the source has no domain named %q%s", name, cmp.Or(fuzzy.DidYouMean(name, known), "; run atelier import to list its domains, and check import.domains in atelier.yaml"))
+			help := cmp.Or(fuzzy.DidYouMean(name, known),
+				"; run atelier import to list its domains, and check import.domains in atelier.yaml")
+			return nil, fmt.Errorf("the source has no domain named %q%s", name, help)
 		}
 		if c.DomainByName(name) == nil {
 			e.Renamed[name] = d.Name
@@ -131,7 +133,8 @@ func (e *extractor) add(original, content string) string {
 	for e.Lock.Files[name] != "" {
 		name = path.Join(path.Dir(name), "upstream-"+path.Base(name))
 	}
-	e.Files[lockfile.LocalPath(name)], e.Lock.Files[name] = []byte(content), lockfile.Hash([]byte(content))
+	e.Files[lockfile.LocalPath(name)] = []byte(content)
+	e.Lock.Files[name] = lockfile.Hash([]byte(content))
 	e.copied[original] = name
 	e.size += int64(len(content))
 	return name

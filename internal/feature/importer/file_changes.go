@@ -37,7 +37,8 @@ func (c *Copy) Changes(root fs.FS, force bool) ([]source.Change, error) {
 		if !force && !old.Pins(name, current[name]) {
 			edited = append(edited, name)
 		}
-		out = append(out, source.Change{Path: name, Old: current[name], New: c.Files[name], Delete: c.Files[name] == nil})
+		wanted := c.Files[name]
+		out = append(out, source.Change{Path: name, Old: current[name], New: wanted, Delete: wanted == nil})
 	}
 	if len(edited) > 0 {
 		return nil, editedError(old, edited)
@@ -69,7 +70,8 @@ func editedError(old *lockfile.Lock, names []string) error {
 		}
 		fmt.Fprintf(&b, "\n  %s %s", plaintext.SafeLine(name), what)
 	}
-	return fmt.Errorf("the copy has local changes; move your text out of it, or add --force to discard all of them:%s", b.String())
+	return fmt.Errorf("the copy has local changes; move your text out of it, "+
+		"or add --force to discard all of them:%s", b.String())
 }
 
 // sameContent reports whether two locks differ at most in their revision. The old one may be nil.

@@ -126,7 +126,8 @@ func wording(c *corpus.Corpus, t review.Target) []string {
 		}
 		return texts
 	}
-	return append(xslices.Map(c.ViolationsOf(t.Principle), func(v *corpus.Violation) string { return v.Text }), describe(t.Principle))
+	rows := xslices.Map(c.ViolationsOf(t.Principle), func(v *corpus.Violation) string { return v.Text })
+	return append(rows, describe(t.Principle))
 }
 
 // retiredCitations has a line for each local reference to an imported name without a successor.
@@ -135,7 +136,8 @@ func retiredCitations(c *corpus.Corpus) (lines []string) {
 		for _, outdated := range refactor.OutdatedReferences(d.Namespace(), d) {
 			if outdated.Now.IsZero() && outdated.Row.Document.Imported() {
 				line := d.File.Line(outdated.Reference.Span.Start)
-				lines = append(lines, fmt.Sprintf("%s:%d: %s was retired: %s", d.Path, line, outdated.Former, outdated.Row.Why))
+				text := fmt.Sprintf("%s:%d: %s was retired: %s", d.Path, line, outdated.Former, outdated.Row.Why)
+				lines = append(lines, text)
 			}
 		}
 	}

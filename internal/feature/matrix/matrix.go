@@ -29,8 +29,18 @@ var Names = []string{Domains, Languages, Principles}
 
 // Pages are the files of the matrix folder.
 var Pages = []genblock.Page{
-	{Name: "principles-matrix.md", Title: "Principles Matrix", Sentence: "Every domain principle, and the core principles that it derives from.", Blocks: []string{Principles}},
-	{Name: "domain-coverage.md", Title: "Domain Coverage", Sentence: "How the domains and languages cover the core principles.", Blocks: []string{Domains, Languages}},
+	{
+		Name:     "principles-matrix.md",
+		Title:    "Principles Matrix",
+		Sentence: "Every domain principle, and the core principles that it derives from.",
+		Blocks:   []string{Principles},
+	},
+	{
+		Name:     "domain-coverage.md",
+		Title:    "Domain Coverage",
+		Sentence: "How the domains and languages cover the core principles.",
+		Blocks:   []string{Domains, Languages},
+	},
 }
 
 // Blocks returns the blocks of this package in all documents, in order.
@@ -207,7 +217,8 @@ func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 	for _, col := range cols {
 		fmt.Fprintf(&b, " C%d |", col.Number)
 	}
-	b.WriteString(" Untouched | Documents | Violations |\n|---|--:|" + strings.Repeat("--:|", len(cols)) + "---|--:|--:|\n")
+	b.WriteString(" Untouched | Documents | Violations |\n")
+	b.WriteString("|---|--:|" + strings.Repeat("--:|", len(cols)) + "---|--:|--:|\n")
 	for _, d := range domains {
 		counts := map[int]int{}
 		for _, p := range d.Principles {
@@ -230,7 +241,9 @@ func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 	return b.String()
 }
 
-func writeCoverage(b *strings.Builder, name string, principles int, cols []Column, counts map[int]int, documents, violations int) {
+func writeCoverage(
+	b *strings.Builder, name string, principles int, cols []Column, counts map[int]int, documents, violations int,
+) {
 	fmt.Fprintf(b, "| %s | %d |", name, principles)
 	var untouched []int
 	for _, col := range cols {

@@ -259,7 +259,8 @@ func (m *Model) referencesOf(d *corpus.Document) []ReferenceModel {
 		m.Mentions[d.Path] = count
 	}
 	for _, p := range d.Phases {
-		m.PhaseMentions = append(m.PhaseMentions, PhaseMentionModel{placeOf(d.File, p.Span), fmt.Sprintf("P%d", p.Number), corpus.Sentence(p)})
+		mention := PhaseMentionModel{placeOf(d.File, p.Span), fmt.Sprintf("P%d", p.Number), corpus.Sentence(p)}
+		m.PhaseMentions = append(m.PhaseMentions, mention)
 	}
 	return out
 }
@@ -267,7 +268,8 @@ func (m *Model) referencesOf(d *corpus.Document) []ReferenceModel {
 func coreModel(c *corpus.Corpus) DomainModel {
 	out := DomainModel{Name: "core", Path: c.Core.Path, Principles: []PrincipleModel{}}
 	for _, core := range c.Cores {
-		out.Cores = append(out.Cores, CoreModel{ID: core.ID(), Title: core.Title, Line: c.Core.File.Line(core.Section.Span.Start)})
+		line := c.Core.File.Line(core.Section.Span.Start)
+		out.Cores = append(out.Cores, CoreModel{ID: core.ID(), Title: core.Title, Line: line})
 	}
 	return out
 }
@@ -276,10 +278,17 @@ func domainModel(d *corpus.Domain) DomainModel {
 	out := DomainModel{Name: d.Name, Path: d.Path, Principles: []PrincipleModel{}}
 	for _, p := range d.Principles {
 		pm := PrincipleModel{
-			ID: p.ID(), Title: p.Title, Line: p.Document.File.Line(p.Section.Span.Start), CoresInProse: corpus.CoreIDs(p.InProse),
+			ID:           p.ID(),
+			Title:        p.Title,
+			Line:         p.Document.File.Line(p.Section.Span.Start),
+			CoresInProse: corpus.CoreIDs(p.InProse),
 		}
 		if p.Trace != nil {
-			pm.Trace = &TraceModel{Line: p.Document.File.Line(p.Trace.Span.Start), Cores: corpus.CoreIDs(p.Trace.Numbers), Why: p.Trace.Why}
+			pm.Trace = &TraceModel{
+				Line:  p.Document.File.Line(p.Trace.Span.Start),
+				Cores: corpus.CoreIDs(p.Trace.Numbers),
+				Why:   p.Trace.Why,
+			}
 		}
 		out.Principles = append(out.Principles, pm)
 	}
@@ -290,7 +299,8 @@ func documentModel(c *corpus.Corpus, d *corpus.Document) DocumentModel {
 	line := func(s source.Span) int { return d.File.Line(s.Start) }
 	out := DocumentModel{
 		Path: d.Path, Kind: d.Kind, Title: d.Title, FrontMatter: jsonMap(d.Front.Values), Headings: []HeadingModel{},
-		Sections: []SectionModel{}, CodeBlocks: []CodeBlockModel{}, Tables: []TableModel{}, Violations: []ViolationModel{},
+		Sections: []SectionModel{}, CodeBlocks: []CodeBlockModel{}, Tables: []TableModel{},
+		Violations: []ViolationModel{},
 	}
 	if d.Domain != nil {
 		out.Domain = d.Domain.Name
@@ -310,12 +320,17 @@ func documentModel(c *corpus.Corpus, d *corpus.Document) DocumentModel {
 		out.Headings = append(out.Headings, h)
 		if s.Annotated() {
 			out.Sections = append(out.Sections, SectionModel{
-				HeadingModel: h, Principles: names(s.Principles), Cores: names(s.Cores), IDs: names(s.IDs), CrossLinks: names(s.CrossLinks),
+				HeadingModel: h,
+				Principles:   names(s.Principles),
+				Cores:        names(s.Cores),
+				IDs:          names(s.IDs),
+				CrossLinks:   names(s.CrossLinks),
 			})
 		}
 	}
 	for _, f := range d.Fences {
-		out.CodeBlocks = append(out.CodeBlocks, CodeBlockModel{Line: line(f.Span), EndLine: d.File.Line(f.Span.End), Language: f.Language})
+		block := CodeBlockModel{Line: line(f.Span), EndLine: d.File.Line(f.Span.End), Language: f.Language}
+		out.CodeBlocks = append(out.CodeBlocks, block)
 	}
 	for _, t := range d.Tables {
 		out.Tables = append(out.Tables, tableModel(d, t))
@@ -325,7 +340,8 @@ func documentModel(c *corpus.Corpus, d *corpus.Document) DocumentModel {
 			continue
 		}
 		out.Violations = append(out.Violations, ViolationModel{
-			ID: v.ID, Line: line(v.Row.Span), Text: v.Text, Principles: principleIDs(v.Principles), Secondary: principleIDs(v.Secondary),
+			ID: v.ID, Line: line(v.Row.Span), Text: v.Text,
+			Principles: principleIDs(v.Principles), Secondary: principleIDs(v.Secondary),
 			Cores: names(v.Cores), Documents: names(v.Documents), IDs: names(v.IDs), AntiPatterns: v.AntiPatterns,
 		})
 	}
@@ -343,7 +359,11 @@ func documentModel(c *corpus.Corpus, d *corpus.Document) DocumentModel {
 func tableModel(d *corpus.Document, t *parse.Table) TableModel {
 	text := func(cell *parse.Block) string { return cell.Prose.Text }
 	cells := func(row *parse.Row) []string { return xslices.Map(row.Cells, text) }
-	return TableModel{Line: d.File.Line(t.Span.Start), Header: xslices.Map(t.Header, text), Rows: xslices.Map(t.Rows, cells)}
+	return TableModel{
+		Line:   d.File.Line(t.Span.Start),
+		Header: xslices.Map(t.Header, text),
+		Rows:   xslices.Map(t.Rows, cells),
+	}
 }
 
 func coverageModel(d *corpus.Document, claim *parse.CoverageClaim) *CoverageModel {
@@ -354,7 +374,12 @@ func coverageModel(d *corpus.Document, claim *parse.CoverageClaim) *CoverageMode
 			untouched = append(untouched, n)
 		}
 	}
-	return &CoverageModel{Line: d.File.Line(claim.Span.Start), Touched: corpus.CoreIDs(touched), Of: claim.Of, Untouched: corpus.CoreIDs(untouched)}
+	return &CoverageModel{
+		Line:      d.File.Line(claim.Span.Start),
+		Touched:   corpus.CoreIDs(touched),
+		Of:        claim.Of,
+		Untouched: corpus.CoreIDs(untouched),
+	}
 }
 
 // jsonMap converts nested YAML maps so that they can be encoded as JSON.
@@ -415,8 +440,8 @@ func referenceTexts(refs []*corpus.Reference) []string {
 
 func referenceModel(ref *corpus.Reference) ReferenceModel {
 	out := ReferenceModel{
-		From: origin(ref.From.File, ref.Span), Kind: ref.Kind.String(), Role: ref.Role.String(), Text: ref.Text, Status: ref.Status.String(),
-		Bare: ref.Bare, Generated: ref.Generated,
+		From: origin(ref.From.File, ref.Span), Kind: ref.Kind.String(), Role: ref.Role.String(), Text: ref.Text,
+		Status: ref.Status.String(), Bare: ref.Bare, Generated: ref.Generated,
 	}
 	if ref.Status != corpus.External && ref.Status != corpus.Unregistered {
 		out.Target = ref.Path

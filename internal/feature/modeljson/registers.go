@@ -30,8 +30,8 @@ func registerModels(c *corpus.Corpus) []RegisterModel {
 	for _, r := range c.Registers {
 		for _, e := range r.Entries {
 			out = append(out, RegisterModel{
-				ID: e.ID, Kind: r.Kind, Registered: true, Title: e.Title, Status: e.Status, Since: e.Since, Requires: e.Requires,
-				Uses: places(c.EntryUses(e)),
+				ID: e.ID, Kind: r.Kind, Registered: true, Title: e.Title, Status: e.Status, Since: e.Since,
+				Requires: e.Requires, Uses: places(c.EntryUses(e)),
 			})
 		}
 	}

@@ -39,7 +39,8 @@ func NewPrinciple(domain, title, after string) Operation {
 		if tables := d.TablesOf("violation"); len(tables) > 0 {
 			p.insertRow(tables[0], tableEnd(d.File, tables[0].Table), "Principle", label)
 		}
-		p.added[name], p.resized = title, append(p.resized, d.Path)
+		p.added[name] = title
+		p.resized = append(p.resized, d.Path)
 		p.summarize("added %s “%s” after %s", name, title, previous.ID())
 		return nil
 	}
@@ -49,13 +50,16 @@ func findPrevious(c *corpus.Corpus, domain, after string) (*corpus.Principle, er
 	d := c.DomainByName(strings.TrimSuffix(domain, "/"))
 	switch {
 	case d == nil:
-		return nil, fmt.Errorf("there is no domain %q%s", domain, fuzzy.DidYouMean(domain, xslices.Map(c.Domains, c.DomainKey)))
+		known := xslices.Map(c.Domains, c.DomainKey)
+		return nil, fmt.Errorf("there is no domain %q%s", domain, fuzzy.DidYouMean(domain, known))
 	case d.RequireFormat() != nil:
 		return nil, d.RequireFormat()
 	case len(c.DomainsNamed(domain)) > 1:
 		return nil, fmt.Errorf("several domains are named %q; use a folder, such as %s", domain, d.Path)
 	case len(d.Principles) == 0:
-		return nil, fmt.Errorf("%s has no principles; add a heading such as “### P1. Title” where you want the first one", d.First.Path)
+		return nil, fmt.Errorf("%s has no principles; add a heading such as “### P1. Title” "+
+			"where you want the first one",
+			d.First.Path)
 	case after == "":
 		return d.Principles[len(d.Principles)-1], nil
 	}
@@ -64,7 +68,8 @@ func findPrevious(c *corpus.Corpus, domain, after string) (*corpus.Principle, er
 			return p, nil
 		}
 	}
-	return nil, fmt.Errorf("%s has no %s; use the id of one of its principles, such as %s", d.Name, after, d.Principles[0].ID())
+	return nil, fmt.Errorf("%s has no %s; use the id of one of its principles, such as %s",
+		d.Name, after, d.Principles[0].ID())
 }
 
 // nextNumber also avoids the numbers of other domains with the same prefix, such as SEC.
@@ -72,7 +77,8 @@ func nextNumber(c *corpus.Corpus, sibling *corpus.Principle) int {
 	number := c.NextNumber(sibling.Domain)
 	prefix, _, hasPrefix := strings.Cut(sibling.ID(), "-")
 	for _, d := range c.Domains {
-		if hasPrefix && slices.ContainsFunc(d.Principles, func(p *corpus.Principle) bool { return strings.HasPrefix(p.ID(), prefix+"-") }) {
+		sharesPrefix := func(p *corpus.Principle) bool { return strings.HasPrefix(p.ID(), prefix+"-") }
+		if hasPrefix && slices.ContainsFunc(d.Principles, sharesPrefix) {
 			number = max(number, c.NextNumber(d))
 		}
 	}
@@ -134,7 +140,8 @@ func (p *Plan) insertHeading(d *corpus.Document, previous *corpus.Principle, id,
 // traceRowOffset keeps the order of a trace table, which follows either the headings or the numbers.
 func traceRowOffset(d *corpus.Document, t *corpus.Table, previous *corpus.Principle) int {
 	traced := xslices.Filter(d.Domain.Principles, func(p *corpus.Principle) bool { return p.Trace != nil })
-	if slices.IsSortedFunc(traced, func(a, b *corpus.Principle) int { return a.Trace.Span.Start - b.Trace.Span.Start }) {
+	byRow := func(a, b *corpus.Principle) int { return a.Trace.Span.Start - b.Trace.Span.Start }
+	if slices.IsSortedFunc(traced, byRow) {
 		return previous.Trace.Span.End
 	}
 	return tableEnd(d.File, t.Table)

@@ -68,13 +68,15 @@ func (p *Plan) move(from, to string) error {
 }
 
 func (p *Plan) checkDestination(from, to string) error {
+	touchesGit := slices.ContainsFunc(strings.Split(from+"/"+to, "/"), safefs.IsGitDir)
 	switch {
-	case from == "." || to == "." || !fs.ValidPath(to) || slices.ContainsFunc(strings.Split(from+"/"+to, "/"), safefs.IsGitDir):
+	case from == "." || to == "." || !fs.ValidPath(to) || touchesGit:
 		return fmt.Errorf("cannot move %s to %s: both paths must be inside the corpus", from, to)
 	case strings.ContainsAny(to, "`|#?\\<>\"*:") || strings.ContainsFunc(to, plaintext.IsUnsafe):
 		return fmt.Errorf("%q has a character that doesn't work in links; choose another path", to)
 	case source.IsMarkdown(from) && !source.IsMarkdown(to):
-		return fmt.Errorf("the new path needs an extension, as in %s%s; to move the file into a folder, end with a slash", to, path.Ext(from))
+		return fmt.Errorf("the new path needs an extension, as in %s%s; "+
+			"to move the file into a folder, end with a slash", to, path.Ext(from))
 	case p.hasFiles(to) || p.corpus.Manifest.Plans(to) || slices.Contains(slices.Collect(maps.Values(p.Moves)), to):
 		return fmt.Errorf("%s already exists; choose another path", to)
 	case filetree.InFolder(to, from):
@@ -127,7 +129,8 @@ func (p *Plan) readMovedFiles(from, to string) error {
 		}
 		left -= int64(len(content))
 		p.Moves[name] = to + name[len(from):]
-		p.movedData = append(p.movedData, source.Change{Path: name, Old: append([]byte{}, content...), Delete: true, Mode: info.Mode().Perm()})
+		deletion := source.Change{Path: name, Old: append([]byte{}, content...), Delete: true, Mode: info.Mode().Perm()}
+		p.movedData = append(p.movedData, deletion)
 		return nil
 	})
 }

@@ -43,7 +43,8 @@ func OutdatedReferences(c *corpus.Corpus, d *corpus.Document) (found []Outdated)
 			if row != nil && (now.IsZero() || c.Exists(now)) {
 				title := titles[ref.Mention]
 				unsure := ref.Alternative != nil
-				if isMerged := row.Former.Kind == corpus.PrincipleName; isMerged && title == nil && ref.Kind == corpus.ToPrinciple && !ref.Mention.EndsSentence() {
+				isMerged := row.Former.Kind == corpus.PrincipleName
+				if isMerged && title == nil && ref.Kind == corpus.ToPrinciple && !ref.Mention.EndsSentence() {
 					title = corpus.TitleCaseAfter(ref.Mention)
 					unsure = unsure || title != nil
 				}
@@ -69,7 +70,8 @@ func possibleNames(c *corpus.Corpus, ref *corpus.Reference) []corpus.Name {
 	case ref.Kind == corpus.ToAntiPattern:
 		return []corpus.Name{itemName(ref.Text)}
 	case ref.Kind == corpus.ToPrinciple:
-		name := corpus.Name{Kind: corpus.PrincipleName, ID: m.Text, Domain: path.Base(cmp.Or(config.DomainOf(ref.Path), source.TrimMarkdownExt(ref.Path)))}
+		folder := cmp.Or(config.DomainOf(ref.Path), source.TrimMarkdownExt(ref.Path))
+		name := corpus.Name{Kind: corpus.PrincipleName, ID: m.Text, Domain: path.Base(folder)}
 		if m.Principle > 0 {
 			name.ID = "P" + strconv.Itoa(m.Principle)
 		}
@@ -81,8 +83,10 @@ func possibleNames(c *corpus.Corpus, ref *corpus.Reference) []corpus.Name {
 		return nil
 	}
 	names := []corpus.Name{anchorName(ref.Path, ref.Anchor), anchorName(source.TrimMarkdownExt(ref.Path)+"/", "")}
-	if id := principleAnchor.FindString(ref.Anchor); id != "" && ref.Target != nil && ref.Target.Kind == corpus.KindFirstPrinciples {
-		names = append(names, corpus.Name{Kind: corpus.PrincipleName, Domain: c.DomainKey(ref.Target.Domain), ID: strings.ToUpper(id)})
+	id := principleAnchor.FindString(ref.Anchor)
+	if id != "" && ref.Target != nil && ref.Target.Kind == corpus.KindFirstPrinciples {
+		domain := c.DomainKey(ref.Target.Domain)
+		names = append(names, corpus.Name{Kind: corpus.PrincipleName, Domain: domain, ID: strings.ToUpper(id)})
 	}
 	return names
 }
@@ -91,7 +95,9 @@ func possibleNames(c *corpus.Corpus, ref *corpus.Reference) []corpus.Name {
 var principleAnchor = regexp.MustCompile(`^(?:p|[a-z]+-)\d+\b`)
 
 // successorEdits rewrites a reference. title is the title after a number, or nil.
-func successorEdits(c *corpus.Corpus, ref *corpus.Reference, former, now corpus.Name, title *corpus.CitedTitle) []diag.Edit {
+func successorEdits(
+	c *corpus.Corpus, ref *corpus.Reference, former, now corpus.Name, title *corpus.CitedTitle,
+) []diag.Edit {
 	file := ref.From.File
 	m := ref.Mention
 	principle := c.PrincipleNamed(now)
@@ -105,7 +111,8 @@ func successorEdits(c *corpus.Corpus, ref *corpus.Reference, former, now corpus.
 			return nil
 		}
 		title = cmp.Or(title, &corpus.CitedTitle{})
-		return slices.DeleteFunc(redirectEdits(ref, title.Span, principle), func(e diag.Edit) bool { return file.Slice(e.Span) == e.Text })
+		changesNothing := func(e diag.Edit) bool { return file.Slice(e.Span) == e.Text }
+		return slices.DeleteFunc(redirectEdits(ref, title.Span, principle), changesNothing)
 	case principle != nil:
 		now = anchorName(principle.Document.Path, principle.Section.Anchor)
 		if strings.EqualFold(ref.Anchor, former.ID) {
@@ -113,7 +120,8 @@ func successorEdits(c *corpus.Corpus, ref *corpus.Reference, former, now corpus.
 		}
 		former = anchorName(ref.Path, ref.Anchor)
 	}
-	edits := pathEdits(ref, relocation{document: pathPair{file.Path, file.Path}, target: pathPair{former.Path, now.Path}.apply(path.Clean)})
+	target := pathPair{former.Path, now.Path}.apply(path.Clean)
+	edits := pathEdits(ref, relocation{document: pathPair{file.Path, file.Path}, target: target})
 	if _, fragment := destinationSpans(ref); fragment.Len() > 0 && now.Anchor != former.Anchor {
 		anchor := ref.CertainFragment(c.Document(now.Path), now.Anchor)
 		if anchor == "" && now.Anchor != "" {
@@ -165,7 +173,8 @@ func (p *Plan) followEdits(before *corpus.Corpus, ref *corpus.Reference) []diag.
 	case ref.Principle != nil:
 		edits := redirectEdits(ref, titleSpan(ref, old.Definition), now)
 		if next := nextInList(ref); next != nil && !p.corpus.Exists(before.NameOf(next.Principle)) {
-			edits = slices.DeleteFunc(edits, func(e diag.Edit) bool { return e.Span == next.Mention.Span }) // it gets its own edits
+			// The next citation gets its own edits.
+			edits = slices.DeleteFunc(edits, func(e diag.Edit) bool { return e.Span == next.Mention.Span })
 		}
 		return edits
 	case hasDestination(ref) && ref.Anchor != old.Anchor():

@@ -104,11 +104,21 @@ func NewPlan(c *corpus.Corpus, files fs.FS, plain []corpus.PlainPath, operations
 		return nil, err
 	}
 	p := &Plan{
-		Result: Result{Moves: map[string]string{}}, corpus: c, files: files,
-		titles: map[*parse.Section]string{}, headings: map[*parse.Section]string{}, successors: map[*corpus.Principle]*corpus.Principle{},
-		folders: map[string]string{}, ids: map[string]string{}, anchors: map[corpus.Name]string{}, added: map[corpus.Name]string{},
-		changed: map[corpus.Name]heading{}, transliterated: map[*corpus.Document]bool{}, oldAnchors: map[string]bool{},
-		edits: map[string][]diag.Edit{}, deletions: map[string][]source.Span{},
+		Result:         Result{Moves: map[string]string{}},
+		corpus:         c,
+		files:          files,
+		titles:         map[*parse.Section]string{},
+		headings:       map[*parse.Section]string{},
+		successors:     map[*corpus.Principle]*corpus.Principle{},
+		folders:        map[string]string{},
+		ids:            map[string]string{},
+		anchors:        map[corpus.Name]string{},
+		added:          map[corpus.Name]string{},
+		changed:        map[corpus.Name]heading{},
+		transliterated: map[*corpus.Document]bool{},
+		oldAnchors:     map[string]bool{},
+		edits:          map[string][]diag.Edit{},
+		deletions:      map[string][]source.Span{},
 	}
 	for _, operation := range operations {
 		if err := operation(p); err != nil {
@@ -121,12 +131,15 @@ func NewPlan(c *corpus.Corpus, files fs.FS, plain []corpus.PlainPath, operations
 	p.findNewAnchors() // a citation in a heading is part of its anchor
 	p.eachDocument(p.rewriteFragments)
 	if len(p.damaged) > 0 {
-		return nil, &BlockedError{"nothing was written, because replacing this text would delete or break its markup; edit it first", p.damaged}
+		const reason = "nothing was written, because replacing this text would delete or break its markup; " +
+			"edit it first"
+		return nil, &BlockedError{reason, p.damaged}
 	}
 	p.Changes = p.changes()
 	for _, change := range p.Changes {
 		if lockfile.Contains(change.Path) {
-			return nil, fmt.Errorf("%s is imported; make this change in its source, then run atelier import --update", change.Path)
+			return nil, fmt.Errorf("%s is imported; make this change in its source, then run atelier import --update",
+				change.Path)
 		}
 	}
 	return p, nil
@@ -136,7 +149,8 @@ func NewPlan(c *corpus.Corpus, files fs.FS, plain []corpus.PlainPath, operations
 func requireReadable(c *corpus.Corpus) error {
 	for _, problem := range c.Problems() {
 		if problem.Rule == "source/conflict-marker" {
-			return fmt.Errorf("%s; resolve it, then run the command again", placeAt(problem.File, problem.Span.Start, "unresolved merge conflict"))
+			place := placeAt(problem.File, problem.Span.Start, "unresolved merge conflict")
+			return fmt.Errorf("%s; resolve it, then run the command again", place)
 		}
 	}
 	if unread := c.UnreadFiles(); len(unread) > 0 && !c.Config.Plain {
@@ -176,7 +190,8 @@ func (p *Plan) changes() []source.Change {
 			deletion.Old = change.Old
 			creation.New = change.New
 		}
-		edited[deletion.Path], edited[creation.Path] = deletion, creation
+		edited[deletion.Path] = deletion
+		edited[creation.Path] = creation
 	}
 	return slices.SortedFunc(maps.Values(edited), func(a, b source.Change) int { return cmp.Compare(a.Path, b.Path) })
 }

@@ -96,7 +96,8 @@ func (p *Plan) unknownName(name string, lookupErr error) error {
 // cleanTitle returns a title with single spaces, or an error if a heading can't contain it.
 func cleanTitle(title string) (string, error) {
 	const maxLength = 300
-	if strings.TrimSpace(title) == "" || len(title) > maxLength || !utf8.ValidString(title) || strings.ContainsFunc(title, plaintext.IsUnsafe) {
+	isPlain := utf8.ValidString(title) && !strings.ContainsFunc(title, plaintext.IsUnsafe)
+	if strings.TrimSpace(title) == "" || len(title) > maxLength || !isPlain {
 		return "", fmt.Errorf("a title must be one line with 1 to %d characters", maxLength)
 	}
 	return plaintext.OneLine(title), nil
@@ -109,7 +110,8 @@ func (p *Plan) principleTitle(d *corpus.Document, self *parse.Definition, title 
 		return "", errors.New("the title of a principle can't contain a backtick, because code spans cite it")
 	}
 	if p.isPrincipleNumber(title) {
-		return "", fmt.Errorf("numbers are permanent, so enter a title instead of %s; to merge two principles, use atelier retire --into", title)
+		return "", fmt.Errorf("numbers are permanent, so enter a title instead of %s; "+
+			"to merge two principles, use atelier retire --into", title)
 	}
 	for _, other := range definitionsOf(d) {
 		if err == nil && other != self && strings.EqualFold(other.Title, title) {
@@ -140,7 +142,8 @@ func definitionsOf(d *corpus.Document) []*parse.Definition {
 }
 
 func requireUniqueNumber(d *corpus.Document, def *parse.Definition) error {
-	if slices.ContainsFunc(definitionsOf(d), func(other *parse.Definition) bool { return other != def && other.Number == def.Number }) {
+	sharesNumber := func(other *parse.Definition) bool { return other != def && other.Number == def.Number }
+	if slices.ContainsFunc(definitionsOf(d), sharesNumber) {
 		return fmt.Errorf("%s defines %s twice; run atelier check, and correct that first", d.Path, def.ID)
 	}
 	return nil
@@ -232,7 +235,8 @@ func (p *Plan) renameHeading(d *corpus.Document, anchor, title string) error {
 	}
 	name := anchorName(d.Path, s.Anchor)
 	p.rows = append(p.rows, corpus.FormerName{Former: name, Now: name})
-	if onSite := anchorName(d.Path, parse.Slug(s.Title)); s.Annotated() && !p.corpus.Exists(onSite) { // the site omits annotations
+	// The site omits annotations.
+	if onSite := anchorName(d.Path, parse.Slug(s.Title)); s.Annotated() && !p.corpus.Exists(onSite) {
 		p.rows = append(p.rows, corpus.FormerName{Former: onSite, Now: name})
 	}
 	if old := withoutNumber(s.Title); strings.Contains(old, " ") { // a single word is everywhere
@@ -268,7 +272,8 @@ func (p *Plan) renameAntiPattern(a *corpus.AntiPattern, id string) error {
 	case p.corpus.AntiPattern(id) != nil:
 		return fmt.Errorf("the anti-pattern %s already exists; choose another id", id)
 	case !parse.IsSlug(id) || p.corpus.SlugDomain(id) != p.corpus.SlugDomain(a.ID):
-		return fmt.Errorf("%q isn't a valid id; use lowercase words and hyphens, starting with “%s-”", id, p.corpus.SlugDomain(a.ID))
+		return fmt.Errorf("%q isn't a valid id; use lowercase words and hyphens, starting with “%s-”",
+			id, p.corpus.SlugDomain(a.ID))
 	}
 	p.setAntiPatternID(a, id)
 	p.summarize("renamed %s to %s", a.ID, id)
@@ -305,7 +310,9 @@ func (p *Plan) renameItem(old, new string) error {
 	case len(p.rowsWithID(new)) > 0 || p.corpus.AntiPattern(new) != nil:
 		return fmt.Errorf("the id %s already exists; choose another one", new)
 	case !corpus.IsViolationID(new):
-		return fmt.Errorf("%q isn't a valid id; use up to 64 lowercase letters, digits, and hyphens, as in sql-injection", new)
+		return fmt.Errorf("%q isn't a valid id; use up to 64 lowercase letters, digits, and hyphens, "+
+			"as in sql-injection",
+			new)
 	}
 	byTable := map[*parse.Table][]*corpus.Violation{}
 	for _, row := range p.rowsWithID(old) {

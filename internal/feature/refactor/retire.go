@@ -22,7 +22,8 @@ func Retire(name, why, into string) Operation {
 		old, err := p.findPrinciple(name)
 		switch {
 		case old != nil && old.Document.Imported():
-			return fmt.Errorf("%s is imported; retire it in its source, or add an exception to atelier.yaml", old.Name())
+			return fmt.Errorf("%s is imported; retire it in its source, or add an exception to atelier.yaml",
+				old.Name())
 		case row.Why == "":
 			return errors.New("say why the principle is retired, as in --why \"P4 covers it\"")
 		}
@@ -90,9 +91,11 @@ func (p *Plan) retire(old, successor *corpus.Principle) error {
 	case old == successor:
 		return fmt.Errorf("cannot merge %s into itself", old.Name())
 	case len(old.Domain.Principles) == 1:
-		return fmt.Errorf("%s is the only principle of its domain; add another one first, or delete the domain", old.Name())
+		return fmt.Errorf("%s is the only principle of its domain; add another one first, or delete the domain",
+			old.Name())
 	}
-	p.successors[old], p.resized = successor, append(p.resized, d.Path)
+	p.successors[old] = successor
+	p.resized = append(p.resized, d.Path)
 	p.remove(d.File, sectionSpan(d, old))
 	if old.Trace != nil {
 		p.remove(d.File, wholeLine(d.File, old.Trace.Span))
@@ -109,7 +112,8 @@ func (p *Plan) retire(old, successor *corpus.Principle) error {
 		}
 	}
 	if places := p.citationsOf(old, nil); len(places) > 0 {
-		return &BlockedError{old.Name() + " is still in use; edit these places, or name a successor with --into", places}
+		reason := old.Name() + " is still in use; edit these places, or name a successor with --into"
+		return &BlockedError{reason, places}
 	}
 	return nil
 }
@@ -129,7 +133,8 @@ func (p *Plan) citationsOf(principle *corpus.Principle, filter func(*corpus.Refe
 
 func (p *Plan) merge(old, successor *corpus.Principle) error {
 	if places := p.citationsOf(old, boundsRange); len(places) > 0 {
-		return &BlockedError{old.Name() + " starts or ends a range, which would get another meaning; list its principles one by one", places}
+		const reason = " starts or ends a range, which would get another meaning; list its principles one by one"
+		return &BlockedError{old.Name() + reason, places}
 	}
 	p.eachDocument(func(d *corpus.Document) { p.removeRepeats(d, old, successor) })
 	return nil
@@ -150,7 +155,8 @@ func (p *Plan) removeRepeats(d *corpus.Document, old, successor *corpus.Principl
 	first := map[any]*corpus.Principle{} // by block, or by row of a register
 	for _, ref := range writtenReferences(d) {
 		isMerged := ref.Principle == old || ref.Principle == successor
-		if !isMerged || ref.Role == corpus.InProse || ref.Role == corpus.InTrace || p.isDeleted(d.File, ref.Span.Start) {
+		isInList := ref.Role != corpus.InProse && ref.Role != corpus.InTrace
+		if !isMerged || !isInList || p.isDeleted(d.File, ref.Span.Start) {
 			continue
 		}
 		var list any = ref.Mention.Block
@@ -160,7 +166,8 @@ func (p *Plan) removeRepeats(d *corpus.Document, old, successor *corpus.Principl
 		if first[list] == nil {
 			first[list] = ref.Principle
 		} else if start, end := listEntry(ref); first[list] != ref.Principle && start < end && !boundsRange(ref) {
-			if span := replaceWords(d.File, ref.Mention.Block.Prose.Span(start, end), "").Span; !d.DamagesMarkup(span, "") {
+			span := replaceWords(d.File, ref.Mention.Block.Prose.Span(start, end), "").Span
+			if !d.DamagesMarkup(span, "") {
 				p.remove(d.File, span)
 			}
 		}

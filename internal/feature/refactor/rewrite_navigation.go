@@ -39,7 +39,8 @@ func (p *Plan) rewriteNavList(l *nav.List) {
 		}
 		now := relativePath(p.newPath(l.Folder), p.newPath(old))
 		isEdited := slices.ContainsFunc(earlier, func(edit diag.Edit) bool { return e.Span.Contains(edit.Span.Start) })
-		if target := l.Retarget(p.corpus, e, now); now != relativePath(l.Folder, old) && !isEdited && plainTarget.MatchString(target) {
+		target := l.Retarget(p.corpus, e, now)
+		if now != relativePath(l.Folder, old) && !isEdited && plainTarget.MatchString(target) {
 			p.replace(file, e.Span, target)
 		}
 	}

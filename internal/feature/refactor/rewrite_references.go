@@ -17,7 +17,8 @@ import (
 
 // writtenReferences returns the references of a document that aren't generated.
 func writtenReferences(d *corpus.Document) []*corpus.Reference {
-	return xslices.Filter(slices.Concat(d.References, d.OtherReferences), func(ref *corpus.Reference) bool { return !ref.Generated })
+	all := slices.Concat(d.References, d.OtherReferences)
+	return xslices.Filter(all, func(ref *corpus.Reference) bool { return !ref.Generated })
 }
 
 // unusedDefinitions returns references for the relative link definitions that the corpus doesn't resolve.
@@ -25,7 +26,8 @@ func unusedDefinitions(d *corpus.Document) (refs []*corpus.Reference) {
 	for _, l := range d.LinkDefs {
 		u, err := url.Parse(l.Destination)
 		if err == nil && d.LinkReference(l) == nil && u.Scheme == "" && u.Path != "" && !path.IsAbs(u.Path) {
-			refs = append(refs, &corpus.Reference{From: d, Link: l, Path: path.Join(path.Dir(d.Path), u.Path), Anchor: u.Fragment})
+			target := path.Join(path.Dir(d.Path), u.Path)
+			refs = append(refs, &corpus.Reference{From: d, Link: l, Path: target, Anchor: u.Fragment})
 		}
 	}
 	return refs
@@ -101,7 +103,8 @@ func (p *Plan) rewriteMention(ref *corpus.Reference) {
 			p.replace(file, m.Block.Prose.Span(at, at+len(m.Domain())), p.newDomainName(ref.Domain))
 		}
 	case qualifier != nil && qualifier.Title != "":
-		if h := headingAt(ref.Target, ref.Anchor); p.headings[h] != "" && strings.EqualFold(qualifier.Title, withoutNumber(h.Title)) {
+		h := headingAt(ref.Target, ref.Anchor)
+		if p.headings[h] != "" && strings.EqualFold(qualifier.Title, withoutNumber(h.Title)) {
 			p.add(replaceWords(file, qualifier.TitleSpan, escapePipes(m.Block, withoutNumber(p.headings[h]))))
 		}
 	}
@@ -192,10 +195,12 @@ func nextInList(ref *corpus.Reference) *corpus.Reference {
 		return nil
 	}
 	next := d.Reference(d.Mentions[m.Index+1])
-	if next == nil || next.Principle == nil || next.Principle == ref.Principle || next.CitationSpans().Domain.Len() > 0 {
+	if next == nil || next.Principle == nil || next.Principle == ref.Principle ||
+		next.CitationSpans().Domain.Len() > 0 {
 		return nil
 	}
-	if separator := m.Block.Prose.Text[min(citationEnd(ref), next.Mention.Start):next.Mention.Start]; next.Mention.Previous != m && !slices.Contains(listSeparators, separator) {
+	separator := m.Block.Prose.Text[min(citationEnd(ref), next.Mention.Start):next.Mention.Start]
+	if next.Mention.Previous != m && !slices.Contains(listSeparators, separator) {
 		return nil
 	}
 	return next

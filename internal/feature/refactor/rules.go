@@ -36,7 +36,8 @@ func invalidFormerName(c *corpus.Corpus, f *corpus.FormerName, repeated bool) *d
 	case slices.Contains([]string{"", "-", "–", "—"}, strings.TrimSpace(successor.Prose.Text)):
 		return nil
 	case f.Now.Kind != f.Former.Kind || f.Now.IsFolder() != f.Former.IsFolder():
-		return atSuccessor.Say("%s can't replace “%s”, because it is another kind of name", rules.InQuotes(successor.Prose.Text), f.Former).
+		name := rules.InQuotes(successor.Prose.Text)
+		return atSuccessor.Say("%s can't replace “%s”, because it is another kind of name", name, f.Former).
 			Help(forms)
 	case last == nil && !c.Exists(f.Former):
 		atSuccessor.Group = "cycle"

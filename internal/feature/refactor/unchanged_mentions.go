@@ -143,9 +143,11 @@ func unwrap(file *source.File) (text string, offsetInFile func(int) int) {
 
 // isMaintained reports whether text is generated, a former name, or a reference that works.
 func isMaintained(d *corpus.Document, at int) bool {
+	inTable := func(t *corpus.Table) bool { return t.Span.Contains(at) }
+	inReference := func(ref *corpus.Reference) bool { return hasTarget(ref) && ref.Span.Contains(at) }
 	return slices.ContainsFunc(d.Generated, func(g *parse.Generated) bool { return g.Span.Contains(at) }) ||
-		slices.ContainsFunc(d.TablesOf(corpus.FormerNamesSchema), func(t *corpus.Table) bool { return t.Span.Contains(at) }) ||
-		slices.ContainsFunc(d.References, func(ref *corpus.Reference) bool { return hasTarget(ref) && ref.Span.Contains(at) })
+		slices.ContainsFunc(d.TablesOf(corpus.FormerNamesSchema), inTable) ||
+		slices.ContainsFunc(d.References, inReference)
 }
 
 // repeatedSuccessors lists text such as "P4 and P4", which named both merged principles.
@@ -183,7 +185,8 @@ func (p *Plan) narrowedRanges(after *corpus.Corpus) (places []Place) {
 				}
 				first := ref.From.Reference(ref.Mention.Previous)
 				includes := func(other *corpus.Principle) bool {
-					return other.Domain == old.Domain && first.Principle.Number <= other.Number && other.Number <= last.Number
+					return other.Domain == old.Domain &&
+						first.Principle.Number <= other.Number && other.Number <= last.Number
 				}
 				if first != nil && first.Principle != nil && includes(old) && !includes(successor) {
 					places = append(places, excerptAt(ref.From.File, first.Span.Start))
@@ -196,7 +199,9 @@ func (p *Plan) narrowedRanges(after *corpus.Corpus) (places []Place) {
 
 // wordOffsets returns the first places at which text has a phrase that isn't part of a longer word.
 func wordOffsets(text, phrase string) (offsets []int) {
-	continuesWord := func(r rune, _ int) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '-' || r == '_' }
+	continuesWord := func(r rune, _ int) bool {
+		return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '-' || r == '_'
+	}
 	for end := 0; len(offsets) < maxSkipped; {
 		i := strings.Index(text[end:], phrase)
 		if i < 0 {
@@ -204,8 +209,10 @@ func wordOffsets(text, phrase string) (offsets []int) {
 		}
 		start := end + i
 		end = start + len(phrase)
-		joinsLeft := continuesWord(utf8.DecodeLastRuneInString(text[:start])) && continuesWord(utf8.DecodeRuneInString(phrase))
-		joinsRight := continuesWord(utf8.DecodeRuneInString(text[end:])) && continuesWord(utf8.DecodeLastRuneInString(phrase))
+		joinsLeft := continuesWord(utf8.DecodeLastRuneInString(text[:start])) &&
+			continuesWord(utf8.DecodeRuneInString(phrase))
+		joinsRight := continuesWord(utf8.DecodeRuneInString(text[end:])) &&
+			continuesWord(utf8.DecodeLastRuneInString(phrase))
 		if !joinsLeft && !joinsRight {
 			offsets = append(offsets, start)
 		}

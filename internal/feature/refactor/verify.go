@@ -33,7 +33,8 @@ func (p *Plan) Verify(after *corpus.Corpus) error {
 		broken = append(broken, p.brokenReferences(d, after.Document(p.newPath(d.Path)))...)
 	})
 	if len(broken) > 0 {
-		return &BlockedError{"nothing was written, because these references would lose their targets; edit them first", broken}
+		const reason = "nothing was written, because these references would lose their targets; edit them first"
+		return &BlockedError{reason, broken}
 	}
 	return nil
 }
@@ -45,9 +46,11 @@ func unreadableTitle(title string) error {
 // verifyDefinitions checks that a document keeps its role, and has the intended titles.
 func (p *Plan) verifyDefinitions(old, now *corpus.Document) error {
 	if now == nil {
-		return fmt.Errorf("atelier wouldn't read %s; choose another path, or add it to “collections” or “pages” in atelier.yaml", p.newPath(old.Path))
+		return fmt.Errorf("atelier wouldn't read %s; choose another path, "+
+			"or add it to “collections” or “pages” in atelier.yaml", p.newPath(old.Path))
 	}
-	dependsOnPath := slices.Contains([]corpus.Kind{corpus.KindCore, corpus.KindFirstPrinciples, corpus.KindManifest, corpus.KindRoadmap}, old.Kind)
+	kindsByPath := []corpus.Kind{corpus.KindCore, corpus.KindFirstPrinciples, corpus.KindManifest, corpus.KindRoadmap}
+	dependsOnPath := slices.Contains(kindsByPath, old.Kind)
 	if dependsOnPath && now.Kind != old.Kind {
 		return fmt.Errorf("atelier finds %s by its name, so it can't become %s", old.Path, now.Path)
 	}
@@ -107,7 +110,8 @@ func (p *Plan) brokenReferences(old, now *corpus.Document) (broken []Place) {
 		}
 		want := p.intendedTarget(ref)
 		span := offsets.span(ref.Span)
-		if isFileName := ref.Mention != nil && ref.Mention.Path != "" && !strings.Contains(want.name.Path, "/"); isFileName {
+		isFileName := ref.Mention != nil && ref.Mention.Path != "" && !strings.Contains(want.name.Path, "/")
+		if isFileName {
 			continue // `a.md` is right, but only a path with a slash counts as a reference
 		}
 		found := places[want]
@@ -141,6 +145,7 @@ func (p *Plan) isReplaced(ref *corpus.Reference) bool {
 		return p.isDeleted(ref.From.File, ref.Span.Start) || ref.Link.Kind == parse.DefinitionLink
 	}
 	s := ref.Mention.Block.Section
-	inRenamedTitle := s != nil && s.Block == ref.Mention.Block && p.headings[s] != "" && ref.Mention.Start < len(s.Title)
+	inRenamedTitle := s != nil && s.Block == ref.Mention.Block && p.headings[s] != "" &&
+		ref.Mention.Start < len(s.Title)
 	return inRenamedTitle || p.isDeleted(ref.From.File, ref.Mention.Span.Start)
 }

@@ -108,7 +108,8 @@ func (s *RuleSet) find(name string) Target {
 		if s.Corpus.AntiPattern(id) == nil {
 			continue
 		}
-		if found := xslices.Filter(s.Violations, func(v *Violation) bool { return v.AntiPattern == id }); len(found) > 0 {
+		found := xslices.Filter(s.Violations, func(v *Violation) bool { return v.AntiPattern == id })
+		if len(found) > 0 {
 			return Target{ID: found[0].ID, Violations: found}
 		}
 	}
@@ -154,7 +155,8 @@ func (s *RuleSet) Excepts(t Target, path string) bool {
 		return !applies(t.Principle)
 	}
 	for _, v := range t.Violations {
-		isNamed := slices.ContainsFunc(covering, func(e *Exception) bool { return slices.Contains(e.Target.Violations, v) })
+		names := func(e *Exception) bool { return slices.Contains(e.Target.Violations, v) }
+		isNamed := slices.ContainsFunc(covering, names)
 		if !isNamed && (len(v.Principles) == 0 || slices.ContainsFunc(v.Principles, applies)) {
 			return false
 		}

@@ -153,7 +153,9 @@ func (p phrase) violations(s *RuleSet) []*Violation {
 		rows[v.ID] += len(v.Rows)
 	}
 	found := xslices.Filter(s.Violations, func(v *Violation) bool { return scores[v] > 0 })
-	slices.SortStableFunc(found, func(a, b *Violation) int { return cmp.Or(scores[b]-scores[a], rows[b.ID]-rows[a.ID]) })
+	slices.SortStableFunc(found, func(a, b *Violation) int {
+		return cmp.Or(scores[b]-scores[a], rows[b.ID]-rows[a.ID])
+	})
 	return found
 }
 

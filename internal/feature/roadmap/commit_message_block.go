@@ -21,7 +21,9 @@ const (
 var blockMark = regexp.MustCompile(blockBegin + "|" + blockEnd)
 
 // blockFields are the fields of a block in their order.
-var blockFields = []string{"project:", "phase:", "milestone:", "status:", "phase_role:", "phase_tag:", "requirements:", "covered:", "partial:"}
+var blockFields = []string{
+	"project:", "phase:", "milestone:", "status:", "phase_role:", "phase_tag:", "requirements:", "covered:", "partial:",
+}
 
 // scissors is the text of the line below which git shows the changes of a commit.
 const scissors = " ------------------------ >8 ------------------------"
@@ -163,7 +165,14 @@ func (l *Plan) block(p *Phase, other Block) Block {
 			covered = append(covered, r.ID)
 		}
 	}
-	b := Block{blockBegin, known(l.State.Project, "project:"), fmt.Sprintf("phase: %d", p.Place.Phase), "milestone: " + p.Version(), "status: complete", known(role, "phase_role:")}
+	b := Block{
+		blockBegin,
+		known(l.State.Project, "project:"),
+		fmt.Sprintf("phase: %d", p.Place.Phase),
+		"milestone: " + p.Version(),
+		"status: complete",
+		known(role, "phase_role:"),
+	}
 	tag = cmp.Or(tag, other.value("phase_tag:"))
 	if tag != "" {
 		b = append(b, "phase_tag: "+tag)

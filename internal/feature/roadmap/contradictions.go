@@ -55,7 +55,8 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 			continue // the earlier phase doesn't list its files one by one
 		}
 		found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).
-			Say("the phase of %s is “%s” in the manifest, but “%s” in the roadmap", row.Path, row.SinceText, delivered.ID).
+			Say("the phase of %s is “%s” in the manifest, but “%s” in the roadmap",
+				row.Path, row.SinceText, delivered.ID).
 			Help("correct the manifest or the roadmap").
 			See(l.Roadmap.File, spans[delivery{delivered, row.Path}], "the deliverable")
 		found.Tier = diag.TierLinks // it explains other findings about the order

@@ -101,7 +101,8 @@ func (s *State) problem(name, format string, args ...any) *diag.Diagnostic {
 func (s *State) read() *diag.Diagnostic {
 	name := s.File.Path
 	if at, err := jsonio.SyntaxError(s.File.Text); err != nil {
-		return diag.At(s.File, source.Span{Start: at, End: min(at+1, len(s.File.Text))}, "").Say("%s isn't valid JSON: %v", name, err).Help("fix the syntax")
+		span := source.Span{Start: at, End: min(at+1, len(s.File.Text))}
+		return diag.At(s.File, span, "").Say("%s isn't valid JSON: %v", name, err).Help("fix the syntax")
 	}
 	var wrong *json.UnmarshalTypeError
 	switch err := json.Unmarshal([]byte(s.File.Text), s); {
@@ -133,7 +134,8 @@ func (s *State) checkDerivedFields() *diag.Diagnostic {
 			continue // the tag is in the roadmap
 		}
 		if f.value != "" && f.value != f.want && !strings.HasPrefix(f.value, f.want+"-") {
-			return s.problem(f.name, "%s is %s, but for %s it must be %s", f.name, f.value, s.ID(), f.want).See(s.File, s.Span("phase"), "the phase")
+			return s.problem(f.name, "%s is %s, but for %s it must be %s", f.name, f.value, s.ID(), f.want).
+				See(s.File, s.Span("phase"), "the phase")
 		}
 	}
 	return nil

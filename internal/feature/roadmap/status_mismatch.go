@@ -83,7 +83,8 @@ func (l *Plan) stateConflicts(phases []*Phase) []*diag.Diagnostic {
 	}
 	open := slices.IndexFunc(phases, func(p *Phase) bool { return p.Version() == s.Milestone && !p.Done() })
 	if s.MilestoneComplete && open >= 0 && len(out) == 0 {
-		f := s.problem("milestone_complete", "%s says that %s is complete, but %s is %s", s.File.Path, s.Milestone, phases[open].ID, phases[open].Status)
+		f := s.problem("milestone_complete", "%s says that %s is complete, but %s is %s",
+			s.File.Path, s.Milestone, phases[open].ID, phases[open].Status)
 		out = append(out, f.See(l.Roadmap.File, phases[open].StatusSpan, "the status of the phase"))
 	}
 	return out

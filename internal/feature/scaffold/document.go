@@ -25,18 +25,20 @@ func Domain(c *corpus.Corpus, name, title string, principles []string) (source.C
 	}
 	for _, other := range c.Config.Corpora {
 		if strings.HasPrefix(folder, other+"/") {
-			return source.Change{}, fmt.Errorf("%s is a separate corpus; to add the domain there, use -C with that folder, "+
-				"or else name a path outside it, such as rules/%s", other, path.Base(folder))
+			return source.Change{}, fmt.Errorf("%s is a separate corpus; to add the domain there, "+
+				"use -C with that folder, or else name a path outside it, such as rules/%s", other, path.Base(folder))
 		}
 	}
 	if d := c.DomainByName(path.Base(folder)); d != nil && d.First.Imported() {
 		return source.Change{}, fmt.Errorf("the domain %s is imported; choose another name for your own rules", d.Name)
 	}
 	if d := c.DomainByName(path.Base(folder)); d.Selected() {
-		return source.Change{}, fmt.Errorf("the domain %s already exists in %s; choose another name", d.Name, d.First.Path)
+		return source.Change{}, fmt.Errorf("the domain %s already exists in %s; choose another name",
+			d.Name, d.First.Path)
 	}
 	if d := findDomain(c, folder); d != nil && !lacksRow(c, d.First.Path) {
-		return source.Change{}, fmt.Errorf("the domain %s already exists; to add a principle, run atelier new principle %s TITLE", d.Name, d.Name)
+		return source.Change{}, fmt.Errorf("the domain %s already exists; "+
+			"to add a principle, run atelier new principle %s TITLE", d.Name, d.Name)
 	}
 	if owner := c.RenamedDomain(path.Base(folder)); owner != nil {
 		return source.Change{}, c.ReusedNameError(path.Base(folder), owner.Name)
@@ -82,7 +84,8 @@ func Document(c *corpus.Corpus, name, title string, applies []string) (source.Ch
 func Add(c *corpus.Corpus, fsys fs.FS, file source.Change) ([]source.Change, error) {
 	belongs := func(glob string) bool { return doublestar.MatchUnvalidated(glob, file.Path) }
 	if !slices.ContainsFunc(c.Config.Collections, belongs) {
-		return nil, fmt.Errorf("%s isn't in any collection (%s); nothing was written", file.Path, strings.Join(c.Config.Collections, ", "))
+		collections := strings.Join(c.Config.Collections, ", ")
+		return nil, fmt.Errorf("%s isn't in any collection (%s); nothing was written", file.Path, collections)
 	}
 	if isWritten(fsys, file) && lacksRow(c, file.Path) {
 		return nil, nil
@@ -120,7 +123,8 @@ func missingAppliesError(d *corpus.Domain) error {
 	if len(d.Principles) == 0 {
 		return fmt.Errorf("%s has no principles yet; add the first one to %s", d.Name, d.First.Path)
 	}
-	text := fmt.Sprintf("choose what the document applies, for example --applies %s; the principles of %s are:", d.Principles[0].ID(), d.Name)
+	text := fmt.Sprintf("choose what the document applies, for example --applies %s; the principles of %s are:",
+		d.Principles[0].ID(), d.Name)
 	for _, p := range d.Principles {
 		text += strings.TrimRight("\n  "+p.ID()+" "+p.Title, " ")
 	}

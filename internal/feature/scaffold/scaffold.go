@@ -48,7 +48,8 @@ func draftCorpus() []source.Change {
 func draftDomain(cfg *config.Config, folder, title string, titles []string) (source.Change, error) {
 	name := path.Base(folder)
 	if !isName(name) {
-		return source.Change{}, fmt.Errorf("a domain cannot be named %q; use lowercase letters, digits, and hyphens", name)
+		return source.Change{}, fmt.Errorf("a domain cannot be named %q; "+
+			"use lowercase letters, digits, and hyphens", name)
 	}
 	title = cmp.Or(title, titleOf(name))
 	if err := checkTitles(append([]string{title}, titles...)); err != nil {
@@ -72,7 +73,8 @@ func draftDomain(cfg *config.Config, folder, title string, titles []string) (sou
 // draftDocument returns a derived document that applies some principles of a domain.
 func draftDocument(d *corpus.Domain, topic, title string, applied []*corpus.Principle) (source.Change, error) {
 	if !isName(topic) || topic+".md" == path.Base(d.First.Path) {
-		return source.Change{}, fmt.Errorf("a derived document cannot be named %q; choose another name with only lowercase letters, digits, and hyphens", topic)
+		return source.Change{}, fmt.Errorf("a derived document cannot be named %q; "+
+			"choose another name with only lowercase letters, digits, and hyphens", topic)
 	}
 	title = cmp.Or(title, titleOf(topic))
 	if err := checkTitles([]string{title}); err != nil {

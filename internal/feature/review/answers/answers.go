@@ -30,7 +30,12 @@ type Answer struct {
 }
 
 // verdicts are the answers that an agent can give, with the severity of their findings.
-var verdicts = map[string]diag.Severity{"breach": diag.Warning, "cannot tell": diag.Info, "fine": noFinding, "does not apply": noFinding}
+var verdicts = map[string]diag.Severity{
+	"breach":         diag.Warning,
+	"cannot tell":    diag.Info,
+	"fine":           noFinding,
+	"does not apply": noFinding,
+}
 
 const noFinding = diag.Severity(255)
 
@@ -74,7 +79,10 @@ func (a *Answer) finding(rule *check.Rule, blank *source.File) (*diag.Diagnostic
 	}
 	file := *blank
 	file.Path = filepath.ToSlash(filepath.Clean(path))
-	return &diag.Diagnostic{Rule: rule.Name, Severity: severity, Message: rule.Summary, Hint: a.Reason, File: &file, Span: file.LineSpan(line)}, nil
+	return &diag.Diagnostic{
+		Rule: rule.Name, Severity: severity, Message: rule.Summary, Hint: a.Reason,
+		File: &file, Span: file.LineSpan(line),
+	}, nil
 }
 
 // Findings returns a finding for each breach, and for each question that the agent couldn't decide. name

@@ -53,7 +53,10 @@ func (e Entry) CommonName() string {
 // without "OWASP" and the year.
 func (e Entry) Names() []string {
 	undated, _, _ := strings.Cut(e.ID, ":")
-	return []string{e.Title, e.CommonName(), e.ID, undated, strings.TrimPrefix(e.ID, "OWASP "), strings.TrimPrefix(undated, "OWASP ")}
+	return []string{
+		e.Title, e.CommonName(), e.ID, undated,
+		strings.TrimPrefix(e.ID, "OWASP "), strings.TrimPrefix(undated, "OWASP "),
+	}
 }
 
 func pageURL(id string) string {
