@@ -72,7 +72,8 @@ func (o *adoptOptions) run(ctx context.Context, paths []string) error {
 	}
 	if plan.Settings.Path != "" {
 		files = append(files, plan.Settings)
-		text += fmt.Sprintf("Configuration in %s:\n\n%s\n", s.Workspace().DisplayPath(config.FileName), plan.Settings.New)
+		file := s.Workspace().DisplayPath(config.FileName)
+		text += fmt.Sprintf("Configuration in %s:\n\n%s\n", file, plan.Settings.New)
 	}
 	summary := strings.Replace(report.Summary(found), "no findings", "no errors or warnings", 1)
 	text += fmt.Sprintf("Found %s.\n%s", summary, report.Statistics(found))
@@ -102,8 +103,9 @@ func describeProposals(proposals []scaffold.Proposal) string {
 		if i == 1 {
 			fmt.Fprintf(&b, "If that is wrong, change the entry in %s. Other choices:\n\n", config.FileName)
 		}
-		fmt.Fprintf(&b, "%s in %s (%s)\n", plaintext.Count(len(p.Titles), "rule"), plaintext.Count(len(p.Paths), "file"),
-			strings.Join(p.Selector.Lines()[1:], ", "))
+		rules := plaintext.Count(len(p.Titles), "rule")
+		files := plaintext.Count(len(p.Paths), "file")
+		fmt.Fprintf(&b, "%s in %s (%s)\n", rules, files, strings.Join(p.Selector.Lines()[1:], ", "))
 		samples := min(len(p.Titles), maxTitles)
 		for n := range samples {
 			title := p.Titles[n*len(p.Titles)/samples]

@@ -51,7 +51,8 @@ text outside the atelier:begin and atelier:end markers stays.`,
 		Args:        cobra.NoArgs,
 		RunE:        runE(o.run),
 	}
-	sync.Flags().StringSliceVar(&o.tools, "for", nil, "write the files for this `TOOL` (repeatable; default: your last choice, or agents-md and the tools that you have files for)")
+	sync.Flags().StringSliceVar(&o.tools, "for", nil, "write the files for this `TOOL` "+
+		"(repeatable; default: your last choice, or agents-md and the tools that you have files for)")
 	o.define(sync)
 	c.AddCommand(sync)
 	return c
@@ -86,7 +87,8 @@ func (o *agentsSyncOptions) run(ctx context.Context, _ []string) error {
 	}
 	switch {
 	case o.check && len(plan.Changes) > 0:
-		outdated := failWithFindings("%s outdated: run this command without --check", plaintext.Count(len(plan.Changes), "file"))
+		files := plaintext.Count(len(plan.Changes), "file")
+		outdated := failWithFindings("%s outdated: run this command without --check", files)
 		return cmp.Or(o.print(diffText("", plan.Changes)), outdated)
 	case o.check || o.dryRun:
 		return o.printDiff("", plan.Changes...)

@@ -27,9 +27,12 @@ all current errors and warnings in a file. Commit this file. After that,
 "atelier check" fails only for new findings.
 
 After you fix a finding, run "atelier baseline prune" to remove its entry.`,
-		Example: "  atelier baseline write\n  atelier baseline prune\n  atelier baseline write --baseline old-findings.json",
+		Example: `  atelier baseline write
+  atelier baseline prune
+  atelier baseline write --baseline old-findings.json`,
 	}
-	c.PersistentFlags().StringVar(&o.file, "baseline", "", "baseline `FILE` (default: "+check.BaselineFile+" in the corpus root)")
+	c.PersistentFlags().StringVar(&o.file, "baseline", "",
+		"baseline `FILE` (default: "+check.BaselineFile+" in the corpus root)")
 	c.AddCommand(
 		&cobra.Command{
 			Use: "write", Short: "Accept all current errors and warnings", Args: cobra.NoArgs,

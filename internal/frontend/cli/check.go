@@ -52,17 +52,20 @@ Findings go to stdout, and the summary goes to stderr.`,
 	flags.StringArrayVar(&o.outputs, "output", nil, "also write the findings to a file, as `FORMAT=FILE` (repeatable)")
 	flags.StringSliceVar(&o.Select, "select", nil, "run only this check `RULE` or group, such as link (repeatable)")
 	flags.StringSliceVar(&o.Ignore, "ignore", nil, "skip this check `RULE` or group (repeatable)")
-	choiceVar(flags, &o.failOn, "fail-on", "error", "lowest `SEVERITY` that fails the check", "error", "warning", "info", "never")
+	choiceVar(flags, &o.failOn, "fail-on", "error", "lowest `SEVERITY` that fails the check",
+		"error", "warning", "info", "never")
 	flags.IntVar(&o.maxWarnings, "max-warnings", -1, "allow at most `N` warnings; -1 means no limit")
 	flags.BoolVar(&o.fix, "fix", false, "correct mistakes that have only one right answer")
 	flags.BoolVar(&o.Unsafe, "unsafe", false, "with --fix: also apply possible fixes, which may be wrong")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "with --fix: print the changes as a diff, and write nothing")
-	flags.StringVar(&o.baseline, "baseline", "", "read accepted findings from `FILE` (default: "+check.BaselineFile+" in the corpus root)")
+	flags.StringVar(&o.baseline, "baseline", "",
+		"read accepted findings from `FILE` (default: "+check.BaselineFile+" in the corpus root)")
 	flags.BoolVar(&o.NoBaseline, "no-baseline", false, "also report the findings that the baseline accepts")
 	c.MarkFlagsMutuallyExclusive("baseline", "no-baseline")
 	flags.StringVar(&o.Since, "since", "", "report only findings that are new since the merge base with `REV`")
 	flags.BoolVar(&o.infos, "infos", false, "list info-level findings instead of only counting them")
-	flags.BoolVar(&o.statistics, "statistics", false, "print the number of findings per check rule instead of the findings")
+	flags.BoolVar(&o.statistics, "statistics", false,
+		"print the number of findings per check rule instead of the findings")
 	a.today.define(c)
 	return c
 }
@@ -111,7 +114,8 @@ func (o *checkOptions) resolvePaths(s *workspace.Snapshot, args []string) ([]str
 	}
 	paths, err := s.ResolvePaths([]string{"."})
 	if err != nil {
-		return nil, fmt.Errorf("the current folder contains no Markdown files; to check the whole repository, run atelier check -C %s", s.Workspace().Dir())
+		return nil, fmt.Errorf("the current folder contains no Markdown files; "+
+			"to check the whole repository, run atelier check -C %s", s.Workspace().Dir())
 	}
 	return paths, nil
 }
@@ -147,7 +151,8 @@ func (o *checkOptions) validate() error {
 	case o.dryRun && !o.fix:
 		return errors.New("--dry-run previews fixes, so it needs --fix")
 	case o.statistics && o.format != "text":
-		return fmt.Errorf("--statistics can't be combined with --format %s; to get both, use --output %s=FILE", o.format, o.format)
+		return fmt.Errorf("--statistics can't be combined with --format %s; to get both, use --output %s=FILE",
+			o.format, o.format)
 	case o.maxWarnings < -1:
 		return fmt.Errorf("--max-warnings takes a number of warnings, or -1 for no limit, not %d", o.maxWarnings)
 	}
@@ -173,7 +178,8 @@ func (o *checkOptions) exitStatus(found []*diag.Diagnostic) error {
 		return failWithFindings("")
 	}
 	if _, warnings, _ := diag.Count(found); o.maxWarnings >= 0 && warnings > o.maxWarnings {
-		return failWithFindings("%s, but --max-warnings allows only %d", plaintext.Count(warnings, "warning"), o.maxWarnings)
+		count := plaintext.Count(warnings, "warning")
+		return failWithFindings("%s, but --max-warnings allows only %d", count, o.maxWarnings)
 	}
 	return nil
 }

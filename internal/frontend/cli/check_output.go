@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -33,9 +32,13 @@ func (o *checkOptions) parseOutputs() ([]outputFile, error) {
 		case file == "-":
 			return nil, fmt.Errorf("--output only writes files; to write to stdout, use --format %s", format)
 		case formats[full] != "":
-			return nil, fmt.Errorf("--output names %s twice, for %s and for %s; use a separate file for each format", file, formats[full], format)
+			return nil, fmt.Errorf("--output names %s twice, for %s and for %s; use a separate file for each format",
+				file, formats[full], format)
 		}
-		if err := cmp.Or(oneOf("the format of --output", format, report.Formats()), workspace.CheckOutputPath(file)); err != nil {
+		if err := oneOf("the format of --output", format, report.Formats()); err != nil {
+			return nil, err
+		}
+		if err := workspace.CheckOutputPath(file); err != nil {
 			return nil, err
 		}
 		out = append(out, outputFile{format, file})
@@ -122,7 +125,8 @@ func appendSummary(name string, findings *report.Findings, prefix string) error 
 	if err := report.Write(&b, "markdown", findings, report.Options{Prefix: prefix, NoLimit: true}); err != nil {
 		return err
 	}
-	text, left := report.TruncateMarkdown(b.String(), max(0, summaryLimit-int(before)), func(line string) int { return len(line) })
+	room := max(0, summaryLimit-int(before))
+	text, left := report.TruncateMarkdown(b.String(), room, func(line string) int { return len(line) })
 	if left > 0 {
 		text += "\n" + plaintext.Count(left, "more finding") + " left out, because GitHub limits a summary to 1 MiB.\n"
 	}

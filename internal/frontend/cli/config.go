@@ -91,6 +91,10 @@ func withLinkDefaults(cfg *config.Config, generators []*corpus.Generator) []conf
 		values[at].Origin = "default for all other documents"
 	}
 	return slices.Insert(values, at, xslices.Map(generators, func(g *corpus.Generator) config.Value {
-		return config.Value{Key: "links", Text: fmt.Sprintf("pages in %q", g.Content), Origin: fmt.Sprintf("%q configures %s", g.File, g.Name)}
+		return config.Value{
+			Key:    "links",
+			Text:   fmt.Sprintf("pages in %q", g.Content),
+			Origin: fmt.Sprintf("%q configures %s", g.File, g.Name),
+		}
 	})...)
 }

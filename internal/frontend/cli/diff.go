@@ -52,7 +52,9 @@ func (o *diffOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	err = o.env.out.Encode(o.format, func(w io.Writer) error { return d.Write(w, o.format, names[0], names[1], o.useColor()) })
+	err = o.env.out.Encode(o.format, func(w io.Writer) error {
+		return d.Write(w, o.format, names[0], names[1], o.useColor())
+	})
 	if err == nil && len(d.Changes) == 0 {
 		o.note("nothing changed in meaning from %s to %s", names[0], names[1])
 	}

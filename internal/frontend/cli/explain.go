@@ -40,7 +40,8 @@ word, lists the principles and violations about it.`,
 
 func (o *explainOptions) run(ctx context.Context, args []string) error {
 	var s *workspace.Snapshot
-	text, err := explain.Lookup(workspace.Rules(), strings.Join(args, " "), explain.Options{}, func() (_ *corpus.Corpus, err error) {
+	name := strings.Join(args, " ")
+	text, err := explain.Lookup(workspace.Rules(), name, explain.Options{}, func() (_ *corpus.Corpus, err error) {
 		s, err = o.loadModel(ctx)
 		if err != nil {
 			return nil, err

@@ -55,7 +55,8 @@ func oneOf(what, value string, allowed []string) error {
 	if slices.Contains(allowed, value) {
 		return nil
 	}
-	return fmt.Errorf("%s must be %s, not %q%s", what, plaintext.List(allowed, "or"), value, fuzzy.DidYouMean(value, allowed))
+	hint := fuzzy.DidYouMean(value, allowed)
+	return fmt.Errorf("%s must be %s, not %q%s", what, plaintext.List(allowed, "or"), value, hint)
 }
 
 // requireValues rejects flags with an empty value, which often comes from an unset shell

@@ -47,7 +47,8 @@ func finish(c *cobra.Command) {
 // useHelp prints the help of all commands with wrapped flags, and with the exit
 // codes at the end.
 func useHelp(root *cobra.Command) {
-	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), "FlagUsages", fmt.Sprintf("FlagUsagesWrapped %d", plaintext.LineWidth)))
+	wrapped := fmt.Sprintf("FlagUsagesWrapped %d", plaintext.LineWidth)
+	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), "FlagUsages", wrapped))
 	root.SetHelpFunc(func(c *cobra.Command, _ []string) {
 		fmt.Fprintf(c.OutOrStdout(), "%s\n\n%s%s\n", c.Long, hideSwitchValues(c.UsageString()), exitCodes(c))
 	})
@@ -116,7 +117,8 @@ func finishCompletion(root *cobra.Command) {
 		c.Example = "  source <(atelier completion bash)"
 		for _, shell := range c.Commands() {
 			_, shell.Long, _ = strings.Cut(shell.Long, "\n\n") // after a sentence that repeats the summary
-			shell.Long = strings.Replace(shell.Long, "If it is not installed already, you can install it via your OS's package manager.",
+			shell.Long = strings.Replace(shell.Long,
+				"If it is not installed already, you can install it via your OS's package manager.",
 				"If it isn't installed, install it with your package manager.", 1)
 			shell.Short = "Print the completion script for " + shell.Name()
 			shell.Example = "  atelier completion " + shell.Name()
@@ -132,12 +134,14 @@ func wrongArguments(c *cobra.Command, given []string) error {
 	switch {
 	case c.HasSubCommands() && len(given) > 0:
 		names := xslices.Map(c.Commands(), (*cobra.Command).Name)
-		return fmt.Errorf("unknown command %q for %q%s (see %s --help)", given[0], name, fuzzy.DidYouMean(given[0], names), name)
+		hint := fuzzy.DidYouMean(given[0], names)
+		return fmt.Errorf("unknown command %q for %q%s (see %s --help)", given[0], name, hint, name)
 	case strings.TrimSpace(takes) == "":
 		return fmt.Errorf("%s takes no arguments, but got %q (see %s --help)", short, given[0], name)
 	}
 	got := cmp.Or(strings.Join(xslices.Map(given, strconv.Quote), " "), "nothing")
 	example, _, _ := strings.Cut(c.Example, "\n")
 	example, _, _ = strings.Cut(example, " #")
-	return fmt.Errorf("%s needs%s, but got %s (see %s --help)\nFor example: %s", short, takes, got, name, strings.TrimSpace(example))
+	example = strings.TrimSpace(example)
+	return fmt.Errorf("%s needs%s, but got %s (see %s --help)\nFor example: %s", short, takes, got, name, example)
 }

@@ -41,7 +41,8 @@ The source is the corpus that comes with atelier, or a folder that you name with
 		Args:        cobra.ArbitraryArgs,
 		RunE:        runE(o.run),
 	}
-	c.Flags().StringVar(&o.From, "from", "", "import from the corpus in `DIR` (default: the source in atelier.yaml, or builtin)")
+	c.Flags().StringVar(&o.From, "from", "",
+		"import from the corpus in `DIR` (default: the source in atelier.yaml, or builtin)")
 	c.Flags().BoolVar(&o.Update, "update", false, "replace the copy with the current state of the source")
 	c.Flags().BoolVar(&o.check, "check", false, "write nothing, and exit with 1 if the copy is outdated")
 	c.Flags().BoolVar(&o.Force, "force", false, "discard edits to imported files")
@@ -55,7 +56,8 @@ func (o *importOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer w.Close()
-	o.Domains, o.Update = args, o.Update || o.check
+	o.Domains = args
+	o.Update = o.Update || o.check
 	if len(args) == 0 && !o.Update {
 		return o.list(ctx, w)
 	}
@@ -77,7 +79,8 @@ func (o *importOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	if o.check {
-		return failWithFindings("the imported principles are out of date; run atelier import --update%s", workspace.RootFlag(o.root))
+		return failWithFindings("the imported principles are out of date; run atelier import --update%s",
+			workspace.RootFlag(o.root))
 	}
 	o.summarize(plan)
 	return nil
@@ -85,7 +88,8 @@ func (o *importOptions) run(ctx context.Context, args []string) error {
 
 func (o *importOptions) summarize(plan *workspace.ImportPlan) {
 	lock := plan.After.Import
-	o.note("imported %s from %s (%.12s) into %s", plaintext.List(lock.Names(), "and"), lock.From, lock.Revision, lockfile.Dir)
+	names := plaintext.List(lock.Names(), "and")
+	o.note("imported %s from %s (%.12s) into %s", names, lock.From, lock.Revision, lockfile.Dir)
 	for _, c := range plan.Changes {
 		if c.Delete && !lockfile.Contains(c.Path) {
 			o.note("deleted %s", c.Path)
@@ -105,7 +109,8 @@ func (o *importOptions) list(ctx context.Context, w *workspace.Workspace) error 
 	}
 	var b strings.Builder
 	table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	for _, d := range slices.SortedFunc(slices.Values(domains), func(a, b *corpus.Domain) int { return strings.Compare(a.Name, b.Name) }) {
+	byName := func(a, b *corpus.Domain) int { return strings.Compare(a.Name, b.Name) }
+	for _, d := range slices.SortedFunc(slices.Values(domains), byName) {
 		line := plaintext.SafeLine(d.Name) + "\t" + plaintext.Count(len(d.Principles), "principle")
 		if slices.Contains(imported, d.Name) {
 			line += " (imported)"

@@ -80,7 +80,8 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 	before, err := w.Config(ctx)
 	wasPlain := err == nil && before.Plain
 	if wasPlain && before.Origins["pages"] != "" {
-		return fmt.Errorf("%s already has a configuration for its documents; to add principles, run atelier init %s", dir, filepath.Join(dir, "principles"))
+		return fmt.Errorf("%s already has a configuration for its documents; to add principles, run atelier init %s",
+			dir, filepath.Join(dir, "principles"))
 	}
 	fsys, err := w.FS()
 	if err != nil {
@@ -105,18 +106,22 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 		o.note("listed your documents in %s; make sure that the oldest come first", rows[0].Path)
 	}
 	if wasPlain && before.Lists(".") {
-		o.warn("your other Markdown files are no longer checked or published; to keep them, put this line in %s:\n  collections: [\"**/*.md\"]",
+		o.warn("your other Markdown files are no longer checked or published; "+
+			"to keep them, put this line in %s:\n  collections: [\"**/*.md\"]",
 			path.Join(filepath.ToSlash(dir), config.FileName))
 	}
 	if top, folder := workspace.RepositoryOf(dir); folder != "" && scaffold.HasCI(os.DirFS(top)) {
-		o.warn("this is a separate corpus; make sure that your CI job also runs atelier check -C %s", strings.TrimSuffix(folder, "/"))
+		o.warn("this is a separate corpus; make sure that your CI job also runs atelier check -C %s",
+			strings.TrimSuffix(folder, "/"))
 	}
 	o.note(`next: atelier new domain NAME "Title of a Principle"%s`, workspace.RootFlag(dir))
 	return nil
 }
 
 // listExisting returns the change that adds the documents of a folder to its drafted manifest.
-func (o *initOptions) listExisting(ctx context.Context, w *workspace.Workspace, drafts []source.Change) []source.Change {
+func (o *initOptions) listExisting(
+	ctx context.Context, w *workspace.Workspace, drafts []source.Change,
+) []source.Change {
 	for _, draft := range drafts {
 		w.SetOverlay(draft.Path, draft.New)
 	}
@@ -158,7 +163,8 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 	}
 	o.note("the job checks the documents in %s", cmp.Or(folder, "the repository"))
 	for _, other := range skipped {
-		o.warn("the job skips %s, which is a separate corpus; to check it, add the command atelier check -C %[1]s", folder+other)
+		o.warn("the job skips %s, which is a separate corpus; to check it, add the command atelier check -C %[1]s",
+			folder+other)
 	}
 	o.note("the git clone line installs atelier; make sure that it has the URL of your copy of atelier")
 	o.note("next: %s", next)

@@ -22,7 +22,9 @@ func (a *app) openWorkspace(o workspace.Options) (*workspace.Workspace, error) {
 
 // load returns the first snapshot of a workspace, if it meets the requirements. The caller closes
 // the workspace.
-func (a *app) load(ctx context.Context, o workspace.Options, requirements ...func(*workspace.Snapshot) error) (*workspace.Snapshot, error) {
+func (a *app) load(
+	ctx context.Context, o workspace.Options, requirements ...func(*workspace.Snapshot) error,
+) (*workspace.Snapshot, error) {
 	w, err := a.openWorkspace(o)
 	if err != nil {
 		return nil, err

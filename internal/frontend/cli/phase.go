@@ -26,7 +26,8 @@ func newPhase(a *app) *cobra.Command {
 func readPhases(c *corpus.Corpus, milestone string) (*roadmap.Plan, error) {
 	l := roadmap.Read(c)
 	if len(l.Phases) == 0 {
-		return nil, fmt.Errorf("no phase found: %s needs a table | Phase | Name | Type | Status | Key Deliverables | under a milestone heading such as v0.4", c.Config.Roadmap)
+		return nil, fmt.Errorf("no phase found: %s needs a table | Phase | Name | Type | Status | Key Deliverables | "+
+			"under a milestone heading such as v0.4", c.Config.Roadmap)
 	}
 	if milestone == "" {
 		return l, nil

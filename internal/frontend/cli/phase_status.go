@@ -75,7 +75,8 @@ func statusText(l *roadmap.Plan, color term.Color) string {
 		missing := p.Missing()
 		requirements := l.RequirementsOf(p)
 		open := xslices.Filter(requirements, func(r *roadmap.Requirement) bool { return !r.Met() })
-		fmt.Fprintf(&b, "  P%-3d %-*s  %-8s  %s%d of %d deliverables, %d of %d requirements\n", p.Place.Phase, names, p.Name, p.Status, tag,
+		fmt.Fprintf(&b, "  P%-3d %-*s  %-8s  %s%d of %d deliverables, %d of %d requirements\n",
+			p.Place.Phase, names, p.Name, p.Status, tag,
 			len(p.Deliverables)-len(missing), len(p.Deliverables), len(requirements)-len(open), len(requirements))
 		for _, d := range missing {
 			b.WriteString(color.Paint("31", "       missing ") + d.Path + "\n")

@@ -35,13 +35,15 @@ command as a commit-msg hook:
   exec atelier phase verify --message "$1"
 
 Without --message, the command checks the last commit, which must have a block.`,
-		Example:     "  atelier phase verify --message .git/COMMIT_EDITMSG\n  git log -1 --format=%B | atelier phase verify --message -",
+		Example: `  atelier phase verify --message .git/COMMIT_EDITMSG
+  git log -1 --format=%B | atelier phase verify --message -`,
 		Annotations: map[string]string{exitOne: "the block has errors"},
 		Args:        cobra.NoArgs,
 		PreRunE:     requireValues("message"),
 		RunE:        runE(o.run),
 	}
-	c.Flags().StringVar(&o.message, "message", "", "read the commit message from `FILE`; - means stdin (default: the message of HEAD)")
+	c.Flags().StringVar(&o.message, "message", "",
+		"read the commit message from `FILE`; - means stdin (default: the message of HEAD)")
 	return c
 }
 
@@ -69,14 +71,16 @@ func (o *phaseVerifyOptions) run(ctx context.Context, _ []string) error {
 	}
 	switch s := l.State; {
 	case s == nil:
-		return fmt.Errorf("cannot check the block: there is no readable %s with the current phase", l.Corpus.Config.Phase)
+		return fmt.Errorf("cannot check the block: there is no readable %s with the current phase",
+			l.Corpus.Config.Phase)
 	case s.Problem != nil:
 		return fmt.Errorf("cannot check the block: %s", s.Problem.Message)
 	}
 	verified := "the block"
 	if ids := l.Unverifiable(block); len(ids) > 0 {
 		verified = "the rest of the block"
-		o.warn("cannot verify the requirements %s: list each in a | Requirement | Title | Phase | Status | table, with a phase such as v0.4 P2", plaintext.List(ids, "and"))
+		o.warn("cannot verify the requirements %s: list each in a | Requirement | Title | Phase | Status | table, "+
+			"with a phase such as v0.4 P2", plaintext.List(ids, "and"))
 	}
 	phase, want := l.Closing(block)
 	text := textdiff.Unified(file.Path, block.String(), want.String())
@@ -106,7 +110,8 @@ func (o *phaseVerifyOptions) readMessage(ctx context.Context, name string) (*sou
 		defer w.Close()
 		repository, err := git.Open(ctx, w.Dir())
 		if err != nil {
-			return nil, fmt.Errorf("without --message, this command reads the message of HEAD, which needs a git repository and the git program: %w", err)
+			return nil, fmt.Errorf("without --message, this command reads the message of HEAD, "+
+				"which needs a git repository and the git program: %w", err)
 		}
 		data, err := repository.Message(ctx, "HEAD")
 		return source.NewFile("HEAD", data), err

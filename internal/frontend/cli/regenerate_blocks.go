@@ -61,7 +61,8 @@ func (o *generateOptions) checkInputs(ctx context.Context, s *workspace.Snapshot
 		return err
 	}
 	lines := xslices.Map(found, report.Concise)
-	return failWithFindings("the %s wasn't written, because its source has errors\n%s", o.generator.Name, strings.Join(lines, "\n"))
+	return failWithFindings("the %s wasn't written, because its source has errors\n%s",
+		o.generator.Name, strings.Join(lines, "\n"))
 }
 
 // outdated returns the result of --check for a number of outdated files.

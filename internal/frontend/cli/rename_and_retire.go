@@ -112,7 +112,10 @@ func (o *refactorOptions) commandLine(command string, args []string) string {
 	return line
 }
 
-func (o *refactorOptions) run(ctx context.Context, command string, args []string, build func(*workspace.Snapshot) (refactor.Operation, error)) error {
+// An operationBuilder returns the operation that the arguments of a command describe.
+type operationBuilder func(*workspace.Snapshot) (refactor.Operation, error)
+
+func (o *refactorOptions) run(ctx context.Context, command string, args []string, build operationBuilder) error {
 	w, err := o.openWorkspace(workspace.Options{})
 	if err != nil {
 		return err
@@ -142,7 +145,9 @@ func (o *refactorOptions) run(ctx context.Context, command string, args []string
 	return o.report(ctx, w, command, result)
 }
 
-func (o *refactorOptions) plan(ctx context.Context, w *workspace.Workspace, build func(*workspace.Snapshot) (refactor.Operation, error)) (*refactor.Result, error) {
+func (o *refactorOptions) plan(
+	ctx context.Context, w *workspace.Workspace, build operationBuilder,
+) (*refactor.Result, error) {
 	s, err := w.Snapshot(ctx)
 	if err != nil {
 		return nil, err
@@ -181,11 +186,14 @@ func (o *refactorOptions) printPlaces(heading string, places []refactor.Place) e
 }
 
 // report says what has changed, and what is left to do.
-func (o *refactorOptions) report(ctx context.Context, w *workspace.Workspace, command string, result *refactor.Result) error {
+func (o *refactorOptions) report(
+	ctx context.Context, w *workspace.Workspace, command string, result *refactor.Result,
+) error {
 	if err := o.printPlaces(skippedHeading, result.Skipped); err != nil {
 		return err
 	}
-	o.note("%s; %s changed", cmp.Or(result.Summary, "it already has this name"), plaintext.Count(len(result.Changes)-len(result.Moves), "file"))
+	files := plaintext.Count(len(result.Changes)-len(result.Moves), "file")
+	o.note("%s; %s changed", cmp.Or(result.Summary, "it already has this name"), files)
 	if prefix := w.RepositoryPrefix(); prefix != "" && command != "new principle" && len(result.Changes) > 0 {
 		o.note("files outside of %s weren't read; search them for the old name", prefix)
 	}
@@ -199,7 +207,8 @@ func (o *refactorOptions) report(ctx context.Context, w *workspace.Workspace, co
 	}
 	open, _ := findings.NotBaselined()
 	if errors, warnings, _ := diag.Count(open); errors+warnings > 0 {
-		o.note("%s left; to see what to do, run atelier check%s", plaintext.Count(errors+warnings, "finding"), workspace.RootFlag(o.root))
+		findings := plaintext.Count(errors+warnings, "finding")
+		o.note("%s left; to see what to do, run atelier check%s", findings, workspace.RootFlag(o.root))
 	}
 	return nil
 }

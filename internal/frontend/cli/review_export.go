@@ -47,7 +47,8 @@ first. Those that apply to all code follow without their violations.`,
 	choiceVar(flags, &o.format, "format", "markdown", "output `FORMAT`", review.Formats...)
 	flags.StringVarP(&o.output, "output", "o", "", "write the checklist to `FILE`")
 	flags.StringSliceVar(&o.filter.Domains, "domain", nil, "include only this `DOMAIN` (repeatable)")
-	flags.StringSliceVar(&o.filter.Documents, "document", nil, "include only the document with this `PATH` (repeatable)")
+	flags.StringSliceVar(&o.filter.Documents, "document", nil,
+		"include only the document with this `PATH` (repeatable)")
 	flags.StringSliceVar(&o.filter.Principles, "principle", nil,
 		"include only this `PRINCIPLE`: P6, or messaging/P6 for one domain (repeatable)")
 	flags.StringVar(&o.since, "since", "", "review the files that changed since the merge base with `REV`")

@@ -60,5 +60,7 @@ func (o *reviewReportOptions) run(ctx context.Context, args []string) error {
 	if excepted > 0 {
 		o.note("exceptions hide %s; see the setting “exceptions”", plaintext.Count(excepted, "answer"))
 	}
-	return o.env.out.Encode(o.format, func(w io.Writer) error { return report.Write(w, o.format, found, report.Options{Infos: true}) })
+	return o.env.out.Encode(o.format, func(w io.Writer) error {
+		return report.Write(w, o.format, found, report.Options{Infos: true})
+	})
 }

@@ -41,7 +41,8 @@ a folder with Markdown files.`,
 	}
 	root.SetVersionTemplate("atelier {{.Version}}\n")
 	flags := root.PersistentFlags()
-	flags.StringVarP(&a.root, "root", "C", "", "use the corpus in `DIR` (default: the nearest corpus at or above the current folder, or the git root)")
+	flags.StringVarP(&a.root, "root", "C", "",
+		"use the corpus in `DIR` (default: the nearest corpus at or above the current folder, or the git root)")
 	flags.StringVar(&a.config, "config", "", "read the settings from `FILE` (default: atelier.yaml in the corpus root)")
 	choiceVar(flags, &a.color, "color", "auto", "`WHEN` to use color", "auto", "always", "never")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "hide summaries and progress")
@@ -50,7 +51,8 @@ a folder with Markdown files.`,
 	addGroup(root, "Check", newCheck(a), newBaseline(a), newRules(a), newConfig(a), newPhase(a))
 	addGroup(root, "Publish", newBuild(a), newServe(a), newModel(a))
 	addGroup(root, "Review", newReview(a), newDiff(a), newAgents(a), newMCP(a))
-	addGroup(root, "Write", newInit(a), newImport(a), newAdopt(a), newNew(a), newRename(a), newRetire(a), newExplain(a), newMatrix(a), newLSP(a))
+	addGroup(root, "Write", newInit(a), newImport(a), newAdopt(a), newNew(a),
+		newRename(a), newRetire(a), newExplain(a), newMatrix(a), newLSP(a))
 	root.AddCommand(newVersion(a))
 	root.SetOut(env.stdout) // the completion commands keep the writer that is set now
 	root.SetHelpCommand(newHelp())

@@ -85,7 +85,8 @@ func run(ctx context.Context, env *environment) int {
 	runner := env.getenv("GITHUB_ACTIONS") != ""
 	safe.out = &term.Stream{Out: env.stdout, TTY: env.stdoutTTY, GitHubRunner: runner}
 	safe.err = &term.Stream{Out: env.stderr, TTY: env.stderrTTY, GitHubRunner: runner, ShowsProgress: true}
-	safe.stdout, safe.stderr = safe.out, safe.err
+	safe.stdout = safe.out
+	safe.stderr = safe.err
 	env = &safe
 	command := newRoot(env)
 	command.SetArgs(env.args)

@@ -66,7 +66,8 @@ func (o *serveOptions) run(ctx context.Context, _ []string) error {
 		return nil // interrupted
 	}
 	if err != nil {
-		return fmt.Errorf("cannot listen on %s: %w; choose another address with --addr, such as 127.0.0.1:0 for any free port", o.addr, err)
+		return fmt.Errorf("cannot listen on %s: %w; "+
+			"choose another address with --addr, such as 127.0.0.1:0 for any free port", o.addr, err)
 	}
 	names, url := allowedHosts(host, listener.Addr().(*net.TCPAddr))
 	o.note("serving %s at %s (press Ctrl-C to stop)", w.Dir(), url)
@@ -101,7 +102,10 @@ func (o *serveOptions) run(ctx context.Context, _ []string) error {
 // long check, because none of them writes files.
 func waitBriefly(running *sync.WaitGroup) {
 	done := make(chan struct{})
-	go func() { running.Wait(); close(done) }()
+	go func() {
+		running.Wait()
+		close(done)
+	}()
 	select {
 	case <-done:
 	case <-time.After(300 * time.Millisecond):
@@ -125,7 +129,10 @@ func allowedHosts(host string, at *net.TCPAddr) (names []string, url string) {
 
 // openBrowser opens a URL in the default browser, which stays open when the server ends.
 func (o *serveOptions) openBrowser(ctx context.Context, url string) {
-	command := map[string][]string{"darwin": {"open"}, "windows": {"rundll32", "url.dll,FileProtocolHandler"}}[runtime.GOOS]
+	command := map[string][]string{
+		"darwin":  {"open"},
+		"windows": {"rundll32", "url.dll,FileProtocolHandler"},
+	}[runtime.GOOS]
 	if command == nil {
 		command = []string{"xdg-open"}
 	}

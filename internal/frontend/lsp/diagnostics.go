@@ -55,7 +55,9 @@ func (s *server) publishFile(ctx context.Context, r *root, name string, findings
 }
 
 var severities = map[diag.Severity]protocol.DiagnosticSeverity{
-	diag.Error: protocol.DiagnosticSeverityError, diag.Warning: protocol.DiagnosticSeverityWarning, diag.Info: protocol.DiagnosticSeverityInformation,
+	diag.Error:   protocol.DiagnosticSeverityError,
+	diag.Warning: protocol.DiagnosticSeverityWarning,
+	diag.Info:    protocol.DiagnosticSeverityInformation,
 }
 
 func (r *root) toDiagnostic(d *diag.Diagnostic) protocol.Diagnostic {
@@ -64,14 +66,18 @@ func (r *root) toDiagnostic(d *diag.Diagnostic) protocol.Diagnostic {
 		message += "\nhelp: " + plaintext.SafeLine(d.Hint)
 	}
 	out := protocol.Diagnostic{
-		Range: toRange(d.File, d.Span), Severity: severities[d.Severity], Source: protocol.NewOptional("atelier"), Message: protocol.String(message),
+		Range:    toRange(d.File, d.Span),
+		Severity: severities[d.Severity],
+		Source:   protocol.NewOptional("atelier"),
+		Message:  protocol.String(message),
 	}
 	if d.Rule != "" {
 		out.Code = protocol.String(d.Rule)
 	}
 	for _, related := range d.Related {
 		out.RelatedInformation = append(out.RelatedInformation, protocol.DiagnosticRelatedInformation{
-			Location: r.toLocation(ide.Location{File: related.File, Span: related.Span}), Message: plaintext.SafeLine(related.Message),
+			Location: r.toLocation(ide.Location{File: related.File, Span: related.Span}),
+			Message:  plaintext.SafeLine(related.Message),
 		})
 	}
 	return out
@@ -95,8 +101,11 @@ func (s *server) codeAction(ctx context.Context, p *protocol.CodeActionParams) (
 		fixes := ide.QuickFixes(report.Findings, name, int(p.Range.Start.Line)+1, int(p.Range.End.Line)+1)
 		return xslices.Map(fixes, func(fix ide.QuickFix) protocol.CodeAction {
 			return protocol.CodeAction{
-				Title: plaintext.SafeLine(fix.Title), Kind: new(protocol.CodeActionKindQuickFix), IsPreferred: new(fix.Safe),
-				Diagnostics: []protocol.Diagnostic{r.toDiagnostic(fix.Finding)}, Edit: s.toWorkspaceEdit(r, diag.Changes(fix.Edits)),
+				Title:       plaintext.SafeLine(fix.Title),
+				Kind:        new(protocol.CodeActionKindQuickFix),
+				IsPreferred: new(fix.Safe),
+				Diagnostics: []protocol.Diagnostic{r.toDiagnostic(fix.Finding)},
+				Edit:        s.toWorkspaceEdit(r, diag.Changes(fix.Edits)),
 			}
 		}), nil
 	}), nil

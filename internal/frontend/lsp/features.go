@@ -78,7 +78,10 @@ func (s *server) references(ctx context.Context, p *protocol.ReferenceParams) (a
 }
 
 var symbolKinds = map[ide.Kind]protocol.SymbolKind{
-	ide.File: protocol.SymbolKindFile, ide.Heading: protocol.SymbolKindString, ide.Principle: protocol.SymbolKindClass, ide.ID: protocol.SymbolKindConstant,
+	ide.File:      protocol.SymbolKindFile,
+	ide.Heading:   protocol.SymbolKindString,
+	ide.Principle: protocol.SymbolKindClass,
+	ide.ID:        protocol.SymbolKindConstant,
 }
 
 func (s *server) documentSymbol(ctx context.Context, p *protocol.DocumentSymbolParams) (any, error) {
@@ -88,7 +91,8 @@ func (s *server) documentSymbol(ctx context.Context, p *protocol.DocumentSymbolP
 	}
 	outline := ide.Outline(v.corpus, v.document)
 	support := s.client.Capabilities.TextDocument
-	if support != nil && support.DocumentSymbol != nil && isTrue(support.DocumentSymbol.HierarchicalDocumentSymbolSupport) {
+	if support != nil && support.DocumentSymbol != nil &&
+		isTrue(support.DocumentSymbol.HierarchicalDocumentSymbolSupport) {
 		return xslices.Map(outline, toSymbolTree), nil
 	}
 	return v.toSymbolList(outline), nil
@@ -96,8 +100,11 @@ func (s *server) documentSymbol(ctx context.Context, p *protocol.DocumentSymbolP
 
 func toSymbolTree(s *ide.Symbol) protocol.DocumentSymbol {
 	return protocol.DocumentSymbol{
-		Name: s.Name, Kind: symbolKinds[s.Kind], Range: toRange(s.File, s.Body), SelectionRange: toRange(s.File, s.Span),
-		Children: xslices.Map(s.Children, toSymbolTree),
+		Name:           s.Name,
+		Kind:           symbolKinds[s.Kind],
+		Range:          toRange(s.File, s.Body),
+		SelectionRange: toRange(s.File, s.Span),
+		Children:       xslices.Map(s.Children, toSymbolTree),
 	}
 }
 
@@ -153,8 +160,13 @@ func (s *server) inlayHint(ctx context.Context, p *protocol.InlayHintParams) (an
 		return nil, nil
 	}
 	file := v.document.File
-	hints := ide.InlayHints(v.document, source.Span{Start: toOffset(file, p.Range.Start), End: toOffset(file, p.Range.End)})
+	span := source.Span{Start: toOffset(file, p.Range.Start), End: toOffset(file, p.Range.End)}
+	hints := ide.InlayHints(v.document, span)
 	return xslices.Map(hints, func(h ide.InlayHint) protocol.InlayHint {
-		return protocol.InlayHint{Position: toPosition(file, h.Offset), Label: protocol.String(h.Label), PaddingLeft: new(true)}
+		return protocol.InlayHint{
+			Position:    toPosition(file, h.Offset),
+			Label:       protocol.String(h.Label),
+			PaddingLeft: new(true),
+		}
 	}), nil
 }

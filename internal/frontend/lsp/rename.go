@@ -43,7 +43,8 @@ func (s *server) rename(ctx context.Context, p *protocol.RenameParams) (any, err
 	v := s.view(ctx, p.TextDocument.URI)
 	symbol, found := v.renamable(p.Position)
 	if !found {
-		return nil, errors.New("there is nothing to rename here; put the cursor on a heading, a citation, a link, or the id of a violation")
+		return nil, errors.New("there is nothing to rename here; " +
+			"put the cursor on a heading, a citation, a link, or the id of a violation")
 	}
 	return s.refactor(ctx, v.root, refactor.Rename(symbol.Name, p.NewName), nil)
 }
@@ -58,7 +59,8 @@ func (s *server) willRenameFiles(ctx context.Context, p *protocol.RenameFilesPar
 			continue
 		}
 		maps.Copy(edit.Changes, all.Changes)
-		all.Changes, all.DocumentChanges = edit.Changes, append(all.DocumentChanges, edit.DocumentChanges...)
+		all.Changes = edit.Changes
+		all.DocumentChanges = append(all.DocumentChanges, edit.DocumentChanges...)
 	}
 	return all, nil
 }
@@ -84,7 +86,9 @@ func (s *server) movesByRoot(ctx context.Context, files []protocol.FileRename) m
 
 // refactor returns the edit for an operation. editorMoves are the files and folders that the editor
 // moves itself, after it has applied the edit.
-func (s *server) refactor(ctx context.Context, r *root, operation refactor.Operation, editorMoves map[string]string) (*protocol.WorkspaceEdit, error) {
+func (s *server) refactor(
+	ctx context.Context, r *root, operation refactor.Operation, editorMoves map[string]string,
+) (*protocol.WorkspaceEdit, error) {
 	snapshot, err := r.workspace.Snapshot(ctx) // the monitor's snapshot may have old settings
 	if err != nil {
 		return nil, err
@@ -114,7 +118,9 @@ func isMoved(name string, moves map[string]string) bool {
 }
 
 // addFileOperations creates files before the text edits, and deletes and moves files after them.
-func (s *server) addFileOperations(r *root, edit *protocol.WorkspaceEdit, changes []source.Change, moves map[string]string) (err error) {
+func (s *server) addFileOperations(
+	r *root, edit *protocol.WorkspaceEdit, changes []source.Change, moves map[string]string,
+) (err error) {
 	need := func(kind protocol.ResourceOperationKind) string {
 		if !slices.Contains(s.editSupport().ResourceOperations, kind) {
 			err = fmt.Errorf("your editor can't %s files for a server; run atelier rename instead", kind)
@@ -124,13 +130,16 @@ func (s *server) addFileOperations(r *root, edit *protocol.WorkspaceEdit, change
 	var before, after []protocol.DocumentChange
 	for _, c := range changes {
 		if c.Delete {
-			after = append(after, &protocol.DeleteFile{Kind: need(protocol.ResourceOperationKindDelete), URI: r.toURI(c.Path)})
+			kind := need(protocol.ResourceOperationKindDelete)
+			after = append(after, &protocol.DeleteFile{Kind: kind, URI: r.toURI(c.Path)})
 		} else if c.Old == nil {
-			before = append(before, &protocol.CreateFile{Kind: need(protocol.ResourceOperationKindCreate), URI: r.toURI(c.Path)})
+			kind := need(protocol.ResourceOperationKindCreate)
+			before = append(before, &protocol.CreateFile{Kind: kind, URI: r.toURI(c.Path)})
 		}
 	}
 	for _, from := range slices.Sorted(maps.Keys(moves)) {
-		after = append(after, &protocol.RenameFile{Kind: need(protocol.ResourceOperationKindRename), OldURI: r.toURI(from), NewURI: r.toURI(moves[from])})
+		kind := need(protocol.ResourceOperationKindRename)
+		after = append(after, &protocol.RenameFile{Kind: kind, OldURI: r.toURI(from), NewURI: r.toURI(moves[from])})
 	}
 	edit.DocumentChanges = slices.Concat(before, edit.DocumentChanges, after)
 	return err

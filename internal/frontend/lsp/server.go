@@ -189,24 +189,33 @@ func (s *server) notify(ctx context.Context, method string, params any) {
 }
 
 func (s *server) log(ctx context.Context, message string) {
-	s.notify(ctx, protocol.MethodWindowLogMessage, &protocol.LogMessageParams{Type: protocol.MessageTypeWarning, Message: message})
+	params := &protocol.LogMessageParams{Type: protocol.MessageTypeWarning, Message: message}
+	s.notify(ctx, protocol.MethodWindowLogMessage, params)
 }
 
 func (s *server) warn(ctx context.Context, message string) {
-	s.notify(ctx, protocol.MethodWindowShowMessage, &protocol.ShowMessageParams{Type: protocol.MessageTypeWarning, Message: message})
+	params := &protocol.ShowMessageParams{Type: protocol.MessageTypeWarning, Message: message}
+	s.notify(ctx, protocol.MethodWindowShowMessage, params)
 }
 
 func (s *server) initialize(_ context.Context, p *protocol.InitializeParams) (any, error) {
 	s.client = p
 	allFiles := protocol.FileOperationRegistrationOptions{
-		Filters: []protocol.FileOperationFilter{{Scheme: new("file"), Pattern: protocol.FileOperationPattern{Glob: "**/*"}}},
+		Filters: []protocol.FileOperationFilter{
+			{Scheme: new("file"), Pattern: protocol.FileOperationPattern{Glob: "**/*"}},
+		},
 	}
 	const yes = protocol.Boolean(true)
 	return &protocol.InitializeResult{
 		ServerInfo: protocol.ServerInfo{Name: "atelier", Version: protocol.NewOptional(s.version)},
 		Capabilities: protocol.ServerCapabilities{
-			TextDocumentSync:        &protocol.TextDocumentSyncOptions{OpenClose: new(true), Change: new(protocol.TextDocumentSyncKindFull)},
-			CodeActionProvider:      &protocol.CodeActionOptions{CodeActionKinds: []protocol.CodeActionKind{protocol.CodeActionKindQuickFix}},
+			TextDocumentSync: &protocol.TextDocumentSyncOptions{
+				OpenClose: new(true),
+				Change:    new(protocol.TextDocumentSyncKindFull),
+			},
+			CodeActionProvider: &protocol.CodeActionOptions{
+				CodeActionKinds: []protocol.CodeActionKind{protocol.CodeActionKindQuickFix},
+			},
 			CompletionProvider:      &protocol.CompletionOptions{TriggerCharacters: []string{"/", "#"}},
 			HoverProvider:           yes,
 			DefinitionProvider:      yes,
@@ -215,7 +224,9 @@ func (s *server) initialize(_ context.Context, p *protocol.InitializeParams) (an
 			WorkspaceSymbolProvider: yes,
 			InlayHintProvider:       yes,
 			RenameProvider:          &protocol.RenameOptions{PrepareProvider: new(true)},
-			Workspace:               &protocol.WorkspaceOptions{FileOperations: &protocol.FileOperationOptions{WillRename: allFiles}},
+			Workspace: &protocol.WorkspaceOptions{
+				FileOperations: &protocol.FileOperationOptions{WillRename: allFiles},
+			},
 		},
 	}, nil
 }

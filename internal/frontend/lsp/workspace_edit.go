@@ -51,7 +51,8 @@ func toTextEdits(c source.Change) []protocol.TextEdit {
 	after := source.NewFile(c.Path, c.New)
 	return xslices.Map(textdiff.Edits(before.Text, after.Text), func(e textdiff.Edit) protocol.TextEdit {
 		return protocol.TextEdit{
-			Range: toRange(before, source.Span{Start: e.Start, End: e.End}), NewText: strings.ReplaceAll(e.Text, "\n", after.LineEnd),
+			Range:   toRange(before, source.Span{Start: e.Start, End: e.End}),
+			NewText: strings.ReplaceAll(e.Text, "\n", after.LineEnd),
 		}
 	})
 }

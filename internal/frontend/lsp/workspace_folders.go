@@ -60,7 +60,8 @@ func (s *server) locate(ctx context.Context, address uri.URI) (*root, string) {
 func (s *server) rootFolder(file string) string {
 	if dir := cmp.Or(s.options.Dir, workspace.RootOf(filepath.Dir(file))); dir != "" {
 		resolved := safefs.RealPath(dir)
-		return cmp.Or(safefs.FindUp(file, func(above string) bool { return safefs.RealPath(above) == resolved }), resolved)
+		isSameFolder := func(above string) bool { return safefs.RealPath(above) == resolved }
+		return cmp.Or(safefs.FindUp(file, isSameFolder), resolved)
 	}
 	for _, dir := range s.projectFolders() {
 		if _, inside := pathIn(dir, file); inside {

@@ -14,10 +14,10 @@ import (
 // The arguments of the tools.
 type (
 	principlesArguments struct {
-		IDs []string `json:"ids,omitempty" jsonschema:"principles, domains, or violations, such as api P4, api, or sql-injection; leave it out to get the index"`
+		IDs []string `json:"ids,omitempty" jsonschema:"principles (api P4), domains, or violations; omit for the index"`
 	}
 	explainArguments struct {
-		Name string `json:"name" jsonschema:"an id, a principle, a domain, or a word, such as offset-pagination, api P4, api, or retry"`
+		Name string `json:"name" jsonschema:"an id (offset-pagination), a principle (api P4), a domain, or a word"`
 	}
 	checkArguments struct {
 		Paths []string `json:"paths,omitempty" jsonschema:"documents or folders of the corpus; all if empty"`
@@ -47,7 +47,8 @@ func (t tools) principles(ctx context.Context, in principlesArguments) (string, 
 
 func (t tools) explain(ctx context.Context, in explainArguments) (string, error) {
 	var warnings []string
-	text, err := explain.Lookup(workspace.Rules(), in.Name, explain.Options{Compact: true}, func() (*corpus.Corpus, error) {
+	options := explain.Options{Compact: true}
+	text, err := explain.Lookup(workspace.Rules(), in.Name, options, func() (*corpus.Corpus, error) {
 		s, err := t.workspace.Snapshot(ctx)
 		if err != nil {
 			return nil, err

@@ -74,7 +74,8 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 		options.Findings = found
 	}
 	if site.Broken(found) {
-		result.Notes = append(result.Notes, report.Summary(findings)+"; to see the errors, run atelier check"+s.Workspace().RootFlag())
+		hint := "to see the errors, run atelier check" + s.Workspace().RootFlag()
+		result.Notes = append(result.Notes, report.Summary(findings)+"; "+hint)
 		if o.Strict {
 			return result, ErrCorpusHasErrors
 		}
@@ -89,7 +90,9 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 }
 
 // writeSite renders and writes a site, and returns the number of its files.
-func writeSite(ctx context.Context, s *workspace.Snapshot, output string, options site.Options, progress *term.Progress) (int, error) {
+func writeSite(
+	ctx context.Context, s *workspace.Snapshot, output string, options site.Options, progress *term.Progress,
+) (int, error) {
 	progress.Begin("rendering")
 	if progress != nil {
 		options.Progress = progress.Count
@@ -120,7 +123,13 @@ func siteOptions(configured config.Site, url string) (site.Options, error) {
 	if err != nil {
 		return site.Options{}, err
 	}
-	return site.Options{Title: configured.Title, URL: baseURL, Repository: configured.Repository, Synonyms: configured.Synonyms, Exports: configured.Exports}, nil
+	return site.Options{
+		Title:      configured.Title,
+		URL:        baseURL,
+		Repository: configured.Repository,
+		Synonyms:   configured.Synonyms,
+		Exports:    configured.Exports,
+	}, nil
 }
 
 // siteURL validates the URL of a site, and makes it end in a slash.
