@@ -66,7 +66,8 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	s := &Site{options: o, fsys: fsys, copied: map[string]string{}}
 	c = withoutHidden(c, o.Drafts)
 	s.catalog = catalog.New(c, catalog.Options{Title: o.Title, URL: o.URL, Changes: o.Changes})
-	s.pages = pages.New(s.catalog, pages.Options{Repository: o.Repository, Folder: o.Folder, Highlighter: o.Highlighter})
+	pageOptions := pages.Options{Repository: o.Repository, Folder: o.Folder, Highlighter: o.Highlighter}
+	s.pages = pages.New(s.catalog, pageOptions)
 	s.pages = s.pages.WithFindings(o.Findings)
 	s.files = s.listFiles()
 	s.byURL = make(map[string]*file, len(s.files))

@@ -67,7 +67,8 @@ func isConventional(name string) bool {
 func inRow(m *parse.Mention, name, title string) bool {
 	row := m.Block.TableRow()
 	return row != nil && slices.ContainsFunc(row.Cells, func(cell *parse.Block) bool {
-		return cell != m.Block && (strings.EqualFold(cell.Prose.Text, name) || strings.EqualFold(cell.Prose.Text, title))
+		text := cell.Prose.Text
+		return cell != m.Block && (strings.EqualFold(text, name) || strings.EqualFold(text, title))
 	})
 }
 
@@ -77,5 +78,7 @@ func repeatsName(m *parse.Mention, name string) bool {
 	has := func(text string) bool { return strings.Contains(strings.ToLower(text), name) }
 	const between = 4 // such as " (" and ", "
 	text := m.Block.Prose.Text
-	return has(text[max(0, m.Start-len(name)-between):m.Start]) || has(text[m.End:min(len(text), m.End+len(name)+between)])
+	before := text[max(0, m.Start-len(name)-between):m.Start]
+	after := text[m.End:min(len(text), m.End+len(name)+between)]
+	return has(before) || has(after)
 }

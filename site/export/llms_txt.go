@@ -19,8 +19,10 @@ func (s *exporter) llms(w io.Writer) error {
 	if !s.Corpus.UsesFormat() {
 		fmt.Fprintf(&b, "> %s.\n", plaintext.Count(len(s.Corpus.Documents), "document"))
 	} else {
-		fmt.Fprintf(&b, "> Engineering principles: %s in %s.\n\n", plaintext.Count(principles, "principle"), plaintext.Count(len(s.Corpus.Domains), "domain"))
-		b.WriteString("Cite a principle by domain and number, such as messaging P4. Its text is in the domain's folder, such as `domains/messaging/p4.md`.\n")
+		fmt.Fprintf(&b, "> Engineering principles: %s in %s.\n\n",
+			plaintext.Count(principles, "principle"), plaintext.Count(len(s.Corpus.Domains), "domain"))
+		b.WriteString("Cite a principle by domain and number, such as messaging P4. " +
+			"Its text is in the domain's folder, such as `domains/messaging/p4.md`.\n")
 	}
 	if s.exports(routes.ModelFile) {
 		b.WriteString("\n[atelier.json](atelier.json) contains the corpus as data.\n")
@@ -33,7 +35,8 @@ func (s *exporter) llms(w io.Writer) error {
 			fmt.Fprintf(&b, "\n## %s\n\n", title)
 		}
 		for _, d := range documents {
-			fmt.Fprintf(&b, "- [%s](%s): %s\n", strings.ReplaceAll(s.DocumentTitle(d), "]", `\]`), routes.EscapePath(s.Routes.Markdown(d)), catalog.Describe(d))
+			title := strings.ReplaceAll(s.DocumentTitle(d), "]", `\]`)
+			fmt.Fprintf(&b, "- [%s](%s): %s\n", title, routes.EscapePath(s.Routes.Markdown(d)), catalog.Describe(d))
 		}
 	}
 	if s.Corpus.Core != nil {

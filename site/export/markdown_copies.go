@@ -34,12 +34,14 @@ func (s *exporter) markdownCopies() []File {
 	}
 	for _, p := range s.Principles {
 		if !p.IsDuplicate() {
-			add(routes.MarkdownURL(routes.PrinciplePage(p)), p.Document.Path+" "+p.ID()+" as Markdown", func() string { return s.principleText(p) })
+			url := routes.MarkdownURL(routes.PrinciplePage(p))
+			add(url, p.Document.Path+" "+p.ID()+" as Markdown", func() string { return s.principleText(p) })
 		}
 	}
 	for _, core := range s.Corpus.Cores {
 		if s.Corpus.CoreByNumber(core.Number) == core {
-			add(routes.MarkdownURL(routes.CorePage(core)), core.Document.Path+" "+core.ID()+" as Markdown", func() string { return s.coreText(core) })
+			url := routes.MarkdownURL(routes.CorePage(core))
+			add(url, core.Document.Path+" "+core.ID()+" as Markdown", func() string { return s.coreText(core) })
 		}
 	}
 	if s.Routes.Indexes.Checklists != "" {
@@ -88,7 +90,9 @@ func (s *exporter) principleText(p *corpus.Principle) string {
 	if sections := s.Corpus.SectionsOf(p); len(sections) > 0 {
 		b.WriteString("\n## Sections about it\n\n")
 		for _, sec := range sections {
-			fmt.Fprintf(&b, "- [%s](%s#%s) in `%s`\n", strings.ReplaceAll(catalog.Brief(sec.Title), "]", `\]`), routes.Relative(routes.MarkdownURL(routes.PrinciplePage(p)), s.Routes.Markdown(sec.Document), ""), sec.Anchor, sec.Document.Path)
+			title := strings.ReplaceAll(catalog.Brief(sec.Title), "]", `\]`)
+			url := routes.Relative(routes.MarkdownURL(routes.PrinciplePage(p)), s.Routes.Markdown(sec.Document), "")
+			fmt.Fprintf(&b, "- [%s](%s#%s) in `%s`\n", title, url, sec.Anchor, sec.Document.Path)
 		}
 	}
 	return b.String()
@@ -101,7 +105,10 @@ func (s *exporter) coreText(core *corpus.Core) string {
 	if derived := s.Corpus.DerivedFrom(core); len(derived) > 0 {
 		b.WriteString("\n## What derives from it\n\n")
 		for _, p := range derived {
-			fmt.Fprintf(&b, "- [%s %s](%s)\n", p.Name(), strings.ReplaceAll(catalog.Brief(p.Title), "]", `\]`), routes.Relative(routes.MarkdownURL(routes.CorePage(core)), routes.MarkdownURL(routes.PrinciplePage(p)), ""))
+			title := strings.ReplaceAll(catalog.Brief(p.Title), "]", `\]`)
+			from := routes.MarkdownURL(routes.CorePage(core))
+			url := routes.Relative(from, routes.MarkdownURL(routes.PrinciplePage(p)), "")
+			fmt.Fprintf(&b, "- [%s %s](%s)\n", p.Name(), title, url)
 		}
 	}
 	return b.String()

@@ -21,7 +21,13 @@ type modelURLs struct {
 
 // model writes the output of `atelier model`, plus the URLs of pages relative to the site's root.
 func (s *exporter) model(w io.Writer) error {
-	urls := modelURLs{map[string]string{}, map[string]string{}, map[string]string{}, map[string]string{}, map[string]string{}}
+	urls := modelURLs{
+		Documents:    map[string]string{},
+		Principles:   map[string]string{},
+		Cores:        map[string]string{},
+		AntiPatterns: map[string]string{},
+		IDs:          map[string]string{},
+	}
 	for _, d := range s.Corpus.Documents {
 		urls.Documents[d.Path] = routes.EscapePath(s.DocumentURL(d))
 	}

@@ -20,7 +20,9 @@ type session struct {
 var sessions = []session{
 	{
 		language: "bash", prompt: "$ ", more: "> ", continues: `\`,
-		labels: []string{"", "text", "txt", "sh", "bash", "zsh", "shell", "console", "terminal", "shell-session", "shellsession"},
+		labels: []string{
+			"", "text", "txt", "sh", "bash", "zsh", "shell", "console", "terminal", "shell-session", "shellsession",
+		},
 	},
 	{
 		language: "python", prompt: ">>> ", more: "... ",

@@ -146,7 +146,8 @@ func (r *renderer) heading(n *ast.Heading) {
 		r.out.Element("span", "", r.id(sec.CustomID))
 	}
 	r.headingText(n, sec)
-	r.out.Element("a", "#", markup.Class("anchor"), markup.Attr("href", "#"+id), markup.Attr("aria-label", "Link to this section"))
+	label := markup.Attr("aria-label", "Link to this section")
+	r.out.Element("a", "#", markup.Class("anchor"), markup.Attr("href", "#"+id), label)
 	r.endBlock(tag)
 	r.out.Append(r.page.MarginNote(sec))
 }

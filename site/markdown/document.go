@@ -84,8 +84,9 @@ func NewDocument(d *parse.Document, tree ast.Node, defaultTitle string) *Documen
 // TitleSection returns the section whose heading is the title, or nil. The result untitled is true if the text has no
 // title, not even in raw HTML. The argument defaultTitle is the title that the page gets in that case, or "".
 func TitleSection(d *parse.Document, defaultTitle string) (title *parse.Section, untitled bool) {
+	isShownTitle := func(t *parse.RawHTML) bool { return t.Tag == "h1" && t.Policy == parse.Shown }
 	switch {
-	case slices.ContainsFunc(d.RawHTML, func(t *parse.RawHTML) bool { return t.Tag == "h1" && t.Policy == parse.Shown }):
+	case slices.ContainsFunc(d.RawHTML, isShownTitle):
 		return nil, false
 	case len(d.Sections) == 0 || d.Sections[0].Span.Len() == 0:
 		return nil, true
@@ -111,7 +112,8 @@ func repeatsTitle(d *parse.Document, sec *parse.Section, defaultTitle string) bo
 	return strings.EqualFold(sec.Anchor, file) || strings.EqualFold(sec.Anchor, path.Base(folder))
 }
 
-// TitleIDs returns the ids for the title, which [Document.Article] omits: GitHub's anchor, and an {#id}. Each may be "".
+// TitleIDs returns the ids for the title, which [Document.Article] omits: GitHub's anchor, and an {#id}.
+// Each may be "".
 func (d *Document) TitleIDs() (anchor, custom string) {
 	switch {
 	case d.title == nil:

@@ -28,7 +28,8 @@ func (r *renderer) footnoteLink(n *extast.FootnoteLink) {
 	number := strconv.Itoa(n.Index)
 	r.out.Start("sup")
 	if r.ownPage {
-		r.out.Element("a", number, markup.Attr("href", "#"+footnoteID(n.Index)), r.id(footnoteLinkID(n.Index, n.RefIndex)))
+		href := markup.Attr("href", "#"+footnoteID(n.Index))
+		r.out.Element("a", number, href, r.id(footnoteLinkID(n.Index, n.RefIndex)))
 	} else {
 		r.out.Text(number)
 	}
@@ -38,7 +39,8 @@ func (r *renderer) footnoteLink(n *extast.FootnoteLink) {
 func (r *renderer) footnoteBacklink(n *extast.FootnoteBacklink) {
 	if r.ownPage {
 		r.out.Text(" ")
-		r.out.Element("a", "↩", markup.Attr("href", "#"+footnoteLinkID(n.Index, n.RefIndex)), markup.Attr("aria-label", "Back to the text"))
+		href := markup.Attr("href", "#"+footnoteLinkID(n.Index, n.RefIndex))
+		r.out.Element("a", "↩", href, markup.Attr("aria-label", "Back to the text"))
 	}
 }
 

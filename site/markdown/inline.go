@@ -64,8 +64,8 @@ func (r *renderer) inline(n ast.Node) {
 	case *ast.RawHTML:
 		r.rawHTML(n)
 	case *extast.TaskCheckBox:
-		r.out.Start("input", markup.Attr("type", "checkbox"), markup.Bool("disabled", true), markup.Bool("checked", n.IsChecked),
-			markup.Attr("aria-label", "Task"))
+		r.out.Start("input", markup.Attr("type", "checkbox"), markup.Bool("disabled", true),
+			markup.Bool("checked", n.IsChecked), markup.Attr("aria-label", "Task"))
 		r.out.Text(" ")
 	case *extast.FootnoteLink:
 		r.footnoteLink(n)
@@ -252,7 +252,9 @@ func (r *renderer) inlineCode(code string) {
 
 func (r *renderer) openReference(ref *Reference) {
 	r.open = ref
-	attributes := []markup.Attribute{markup.Class(ref.Class), markup.Attr("href", ref.URL), markup.Attr("title", ref.Tooltip)}
+	attributes := []markup.Attribute{
+		markup.Class(ref.Class), markup.Attr("href", ref.URL), markup.Attr("title", ref.Tooltip),
+	}
 	r.out.Start(ref.tag(), append(attributes, ref.Data...)...)
 }
 

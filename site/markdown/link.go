@@ -73,7 +73,9 @@ func (r *renderer) externalLink(url, label string) {
 func (r *renderer) image(n *ast.Image) {
 	attributes := []markup.Attribute{markup.Attr("title", parse.Unescape(string(n.Title)))}
 	if list, ok := n.NextSibling().(*parse.AttributeList); ok {
-		attributes = append(attributes, markup.Attr("width", numeric(list.Value("width"))), markup.Attr("height", numeric(list.Value("height"))))
+		width := markup.Attr("width", numeric(list.Value("width")))
+		height := markup.Attr("height", numeric(list.Value("height")))
+		attributes = append(attributes, width, height)
 	}
 	r.picture(r.target(r.links[parse.NodeOffset(n)]), parse.ImageText(n, r.text()), attributes...)
 }
@@ -86,6 +88,7 @@ func (r *renderer) picture(target Target, alt string, attributes ...markup.Attri
 	case target.External:
 		r.externalLink(target.URL, alt)
 	default:
-		r.out.Start("img", append([]markup.Attribute{markup.Attr("src", target.URL), markup.Alt(alt)}, attributes...)...)
+		required := []markup.Attribute{markup.Attr("src", target.URL), markup.Alt(alt)}
+		r.out.Start("img", append(required, attributes...)...)
 	}
 }

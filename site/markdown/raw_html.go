@@ -84,7 +84,8 @@ func languageAttributes(t *parse.RawHTML) (attributes []markup.Attribute) {
 	if dir := strings.ToLower(t.Attributes["dir"]); dir == "ltr" || dir == "rtl" || dir == "auto" {
 		attributes = append(attributes, markup.Attr("dir", dir))
 	}
-	if lang := t.Attributes["lang"]; t.Tag != "pre" && languageTag.MatchString(lang) { // on <pre>, GitHub expects a programming language
+	// On <pre>, GitHub expects a programming language.
+	if lang := t.Attributes["lang"]; t.Tag != "pre" && languageTag.MatchString(lang) {
 		attributes = append(attributes, markup.Attr("lang", lang))
 	}
 	return attributes
@@ -119,7 +120,9 @@ func (r *renderer) newElement(t *parse.RawHTML) (e element, attributes []markup.
 	case "li":
 		attributes = append(attributes, markup.Attr("value", numeric(t.Attributes["value"])))
 	case "td", "th":
-		attributes = append(attributes, markup.Attr("colspan", numeric(t.Attributes["colspan"])), markup.Attr("rowspan", numeric(t.Attributes["rowspan"])))
+		columns := markup.Attr("colspan", numeric(t.Attributes["colspan"]))
+		rows := markup.Attr("rowspan", numeric(t.Attributes["rowspan"]))
+		attributes = append(attributes, columns, rows)
 	}
 	return e, attributes
 }
@@ -128,7 +131,9 @@ func (r *renderer) newElement(t *parse.RawHTML) (e element, attributes []markup.
 func (r *renderer) htmlImage(t *parse.RawHTML) {
 	alt := strings.TrimSpace(t.Attributes["alt"])
 	attributes := []markup.Attribute{
-		markup.Attr("title", t.Attributes["title"]), markup.Attr("width", numeric(t.Attributes["width"])), markup.Attr("height", numeric(t.Attributes["height"])),
+		markup.Attr("title", t.Attributes["title"]),
+		markup.Attr("width", numeric(t.Attributes["width"])),
+		markup.Attr("height", numeric(t.Attributes["height"])),
 	}
 	light := r.localURL(cmp.Or(t.Light, t.Link))
 	dark := r.localURL(cmp.Or(t.Dark, t.Link))
@@ -146,7 +151,9 @@ func (r *renderer) media(t *parse.RawHTML) {
 		r.picture(r.target(t.Link), t.Link.Destination)
 		return
 	}
-	r.out.Start(t.Tag, markup.Bool("controls", true), markup.Attr("src", r.localURL(t.Link)), markup.Attr("poster", r.localURL(t.Poster)))
+	src := markup.Attr("src", r.localURL(t.Link))
+	poster := markup.Attr("poster", r.localURL(t.Poster))
+	r.out.Start(t.Tag, markup.Bool("controls", true), src, poster)
 	r.elements = append(r.elements, element{tag: t.Tag, name: t.Tag})
 	if t.End == nil {
 		r.endTag(t.Tag)
@@ -165,7 +172,10 @@ func (e element) isCode() bool {
 	return slices.Contains([]string{"code", "kbd", "pre", "samp", "tt", "var"}, e.tag)
 }
 
-var alignable = map[string]bool{"p": true, "div": true, "td": true, "th": true, "h1": true, "h2": true, "h3": true, "h4": true, "h5": true, "h6": true}
+var alignable = map[string]bool{
+	"p": true, "div": true, "td": true, "th": true,
+	"h1": true, "h2": true, "h3": true, "h4": true, "h5": true, "h6": true,
+}
 
 var number = regexp.MustCompile(`^[0-9]{1,4}%?$`)
 

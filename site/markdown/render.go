@@ -60,7 +60,8 @@ func (r *renderer) whole() template.HTML {
 	return r.out.HTML()
 }
 
-// Inline renders the content of a paragraph, a heading, or a table cell. If clip isn't empty, it renders only that part.
+// Inline renders the content of a paragraph, a heading, or a table cell. If clip isn't empty, it renders only that
+// part.
 func (d *Document) Inline(page Page, b *parse.Block, clip source.Span) template.HTML {
 	r := &renderer{Document: d, page: page, clip: clip, inlineOnly: true}
 	if n := d.leaves[b.Span.Start]; n != nil {
@@ -79,7 +80,8 @@ func (r *renderer) id(value string) markup.Attribute {
 
 // firstLeaf returns the first block in n that has a source position.
 func firstLeaf(n ast.Node) ast.Node {
-	for n.Type() == ast.TypeBlock && (n.Lines() == nil || n.Lines().Len() == 0) && n.FirstChild() != nil && n.FirstChild().Type() == ast.TypeBlock {
+	for n.Type() == ast.TypeBlock && (n.Lines() == nil || n.Lines().Len() == 0) &&
+		n.FirstChild() != nil && n.FirstChild().Type() == ast.TypeBlock {
 		n = n.FirstChild()
 	}
 	return n
@@ -110,7 +112,8 @@ func inlineSpan(n ast.Node) (source.Span, bool) {
 			out = span
 			found = true
 		}
-		out.Start, out.End = min(out.Start, span.Start), max(out.End, span.End)
+		out.Start = min(out.Start, span.Start)
+		out.End = max(out.End, span.End)
 	}
 	if !found && n.Pos() >= 0 {
 		return source.Span{Start: n.Pos(), End: n.Pos() + 1}, true

@@ -47,7 +47,10 @@ func (r *renderer) table(n *extast.Table) {
 // Scrollable returns the attributes that let keyboards and screen readers reach an element with a scroll bar.
 func Scrollable(class, label string) []markup.Attribute {
 	return []markup.Attribute{
-		markup.Class(class), markup.Attr("tabindex", "0"), markup.Attr("role", "group"), markup.Attr("aria-label", label),
+		markup.Class(class),
+		markup.Attr("tabindex", "0"),
+		markup.Attr("role", "group"),
+		markup.Attr("aria-label", label),
 	}
 }
 

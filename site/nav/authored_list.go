@@ -50,7 +50,12 @@ func Lists(c *corpus.Corpus) []*List {
 		generators[g.Content] = g
 	}
 	for _, folder := range slices.Sorted(maps.Keys(folderContents(c.Documents))) {
-		if l := cmp.Or(summaryList(c, folder), generatorList(c, generators[folder]), mkDocsList(c, folderFile(c, folder, PagesFiles...), folder)); l != nil {
+		l := cmp.Or(
+			summaryList(c, folder),
+			generatorList(c, generators[folder]),
+			mkDocsList(c, folderFile(c, folder, PagesFiles...), folder),
+		)
+		if l != nil {
 			lists = append(lists, l)
 		}
 	}
@@ -79,7 +84,14 @@ func mkDocsList(c *corpus.Corpus, file *source.File, folder string) *List {
 	if len(entries) == 0 {
 		return nil
 	}
-	l := &List{Format: MkDocs, File: file, Folder: folder, Entries: entries, HasGeneratedPages: pagePlugin.MatchString(file.Text), ids: map[string]string{}}
+	l := &List{
+		Format:            MkDocs,
+		File:              file,
+		Folder:            folder,
+		Entries:           entries,
+		HasGeneratedPages: pagePlugin.MatchString(file.Text),
+		ids:               map[string]string{},
+	}
 	for _, e := range l.Links() {
 		if exists, _, _ := c.Find(path.Join(folder, e.Target)); !exists && strings.HasSuffix(e.Target, "/") {
 			l.ids[e.Target] = documentAtURL(c, folder, e.Target)

@@ -78,7 +78,8 @@ func folderFile(c *corpus.Corpus, folder string, names ...string) *source.File {
 }
 
 // nameSetting matches the name of a site. The groups are the indentation and the value in double, single, or no quotes.
-var nameSetting = regexp.MustCompile(`(?m)^([ \t]*)(?:.*= *\{ *|export default *\{ *)?(?:site_name|title)[ \t]*[:=][ \t]*(?:"([^"\\\n]+)"|'((?:[^'\\\n]|'')+)'|([\pL\pN].*?)(?: +#.*)?$)`)
+var nameSetting = regexp.MustCompile(`(?m)^([ \t]*)(?:.*= *\{ *|export default *\{ *)?(?:site_name|title)` +
+	`[ \t]*[:=][ \t]*(?:"([^"\\\n]+)"|'((?:[^'\\\n]|'')+)'|([\pL\pN].*?)(?: +#.*)?$)`)
 
 // SiteName returns the name in the configuration of the main generator, or "". Menus and plugins
 // have titles too, so the least indented one counts.

@@ -57,7 +57,9 @@ func (s *scanner) next() {
 	}
 	for {
 		kind, text := s.lexer.Next()
-		s.kind, s.token, s.end = kind, string(text), s.end+len(text)
+		s.kind = kind
+		s.token = string(text)
+		s.end += len(text)
 		switch kind {
 		case js.WhitespaceToken, js.LineTerminatorToken, js.CommentToken, js.CommentLineTerminatorToken:
 			continue

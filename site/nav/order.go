@@ -42,7 +42,11 @@ func (b *builder) sortedContents(folder string) []string {
 	slices.SortStableFunc(names, func(first, second string) int {
 		x := keys[first]
 		y := keys[second]
-		return cmp.Or(cmp.Compare(x.position, y.position), cmp.Compare(x.mention, y.mention), cmp.Compare(x.name, y.name))
+		return cmp.Or(
+			cmp.Compare(x.position, y.position),
+			cmp.Compare(x.mention, y.mention),
+			cmp.Compare(x.name, y.name),
+		)
 	})
 	return names
 }

@@ -68,7 +68,9 @@ type builder struct {
 // Build returns the tree of a corpus. Its top level is the setting, or else the content of the main generator or
 // of the root. All documents outside of that order follow in one section.
 func Build(c *corpus.Corpus, urls *routes.Table) *Tree {
-	documents := xslices.Filter(c.Local().Documents, func(d *corpus.Document) bool { return !d.InFormatDomain() && d.Published() })
+	documents := xslices.Filter(c.Local().Documents, func(d *corpus.Document) bool {
+		return !d.InFormatDomain() && d.Published()
+	})
 	b := &builder{
 		corpus: c, routes: urls, contents: folderContents(documents),
 		nodes: map[*corpus.Document]*Node{}, lists: map[string]*List{}, listed: map[string]bool{},
@@ -81,7 +83,8 @@ func Build(c *corpus.Corpus, urls *routes.Table) *Tree {
 		main = g.Content
 	}
 	var home *corpus.Document
-	if i := slices.IndexFunc(documents, func(d *corpus.Document) bool { return urls.Document(d) == routes.HomePage }); i >= 0 {
+	isHome := func(d *corpus.Document) bool { return urls.Document(d) == routes.HomePage }
+	if i := slices.IndexFunc(documents, isHome); i >= 0 {
 		home = documents[i]
 	}
 	root := &Node{Children: b.placeList(main)}
@@ -102,7 +105,8 @@ func Build(c *corpus.Corpus, urls *routes.Table) *Tree {
 func linkNeighbors(section *Node) {
 	pages := section.Pages()
 	for i := 1; i < len(pages); i++ {
-		pages[i-1].Next, pages[i].Previous = pages[i], pages[i-1]
+		pages[i-1].Next = pages[i]
+		pages[i].Previous = pages[i-1]
 	}
 }
 
@@ -116,7 +120,8 @@ func linkParents(n *Node) {
 // attach gives a document to a node, unless the document is nil or already has a node.
 func (b *builder) attach(n *Node, d *corpus.Document) {
 	if d != nil && b.nodes[d] == nil {
-		n.Document, b.nodes[d] = d, n
+		n.Document = d
+		b.nodes[d] = n
 		n.Label = cmp.Or(n.Label, firstString(d.Front.Values, corpus.LabelKeys...))
 	}
 }

@@ -39,14 +39,17 @@ func Write(dir string, fill func(Sink) error) error {
 	clean(dir)
 	s, err := newStage(dir)
 	if err != nil {
-		return fmt.Errorf("cannot create a temporary folder next to %s: %w; choose a subfolder or another folder with -o", dir, err)
+		return fmt.Errorf("cannot create a temporary folder next to %s: %w; "+
+			"choose a subfolder or another folder with -o", dir, err)
 	}
 	defer s.remove()
 	if err := writeTo(s.path, fill); err != nil {
-		return fmt.Errorf("cannot write the site: %w; %s is unchanged; fix the problem, or choose another folder with -o", err, dir)
+		return fmt.Errorf("cannot write the site: %w; %s is unchanged; "+
+			"fix the problem, or choose another folder with -o", err, dir)
 	}
 	if err := swap(s.path, dir); err != nil {
-		return fmt.Errorf("cannot replace the output folder: %w; %s is unchanged; choose a subfolder or another folder with -o", err, dir)
+		return fmt.Errorf("cannot replace the output folder: %w; %s is unchanged; "+
+			"choose a subfolder or another folder with -o", err, dir)
 	}
 	return nil
 }
@@ -76,10 +79,12 @@ func Replaceable(dir string) (string, error) {
 		return dir, nil
 	}
 	if !exists(filepath.Join(dir, MarkerFile)) {
-		return "", fmt.Errorf("%s was %w and contains files, so nothing was written: choose another folder with -o", dir, ErrForeignFolder)
+		return "", fmt.Errorf("%s was %w and contains files, so nothing was written: "+
+			"choose another folder with -o", dir, ErrForeignFolder)
 	}
 	if exists(filepath.Join(dir, ".git")) {
-		return "", fmt.Errorf("%s contains .git, which a build would delete, so nothing was written: build into another folder with -o, and copy the site", dir)
+		return "", fmt.Errorf("%s contains .git, which a build would delete, so nothing was written: "+
+			"build into another folder with -o, and copy the site", dir)
 	}
 	return dir, nil
 }

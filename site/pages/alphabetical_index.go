@@ -46,7 +46,8 @@ func (s *builder) indexPage(number int) view {
 			v.Initials = append(v.Initials, row{Text: name, URL: routes.Relative(url, pages[on], "A-"+name)})
 		}
 		if on == number {
-			v.Letters.add("A-"+name, name, row{Text: e.name, URL: routes.Relative(url, e.page, e.fragment), Below: e.where})
+			link := routes.Relative(url, e.page, e.fragment)
+			v.Letters.add("A-"+name, name, row{Text: e.name, URL: link, Below: e.where})
 		}
 	}
 	if number > 0 {
@@ -68,7 +69,8 @@ func (s *builder) indexEntries() []indexEntry {
 	}
 	for _, p := range s.Principles {
 		if !p.IsDuplicate() {
-			add(catalog.Brief(p.Title), strings.TrimSpace(catalog.DomainTitle(p.Domain)+" "+catalog.ShownID(p)), routes.PrinciplePage(p), "")
+			where := strings.TrimSpace(catalog.DomainTitle(p.Domain) + " " + catalog.ShownID(p))
+			add(catalog.Brief(p.Title), where, routes.PrinciplePage(p), "")
 		}
 	}
 	for _, named := range routes.Permalinks(s.Corpus) {
@@ -83,7 +85,8 @@ func (s *builder) indexEntries() []indexEntry {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b indexEntry) int {
-		return cmp.Or(cmp.Compare(initial(a.key), initial(b.key)), compareNumbered(a.key, b.key), cmp.Compare(a.page, b.page))
+		byInitial := cmp.Compare(initial(a.key), initial(b.key))
+		return cmp.Or(byInitial, compareNumbered(a.key, b.key), cmp.Compare(a.page, b.page))
 	})
 	return out
 }
@@ -104,7 +107,8 @@ func compareNumbered(a, b string) int {
 		}
 		sizeA := strings.TrimLeft(numberA, "0")
 		sizeB := strings.TrimLeft(numberB, "0")
-		if c := cmp.Or(cmp.Compare(len(sizeA), len(sizeB)), cmp.Compare(sizeA, sizeB), cmp.Compare(numberA, numberB)); c != 0 {
+		byLength := cmp.Compare(len(sizeA), len(sizeB))
+		if c := cmp.Or(byLength, cmp.Compare(sizeA, sizeB), cmp.Compare(numberA, numberB)); c != 0 {
 			return c
 		}
 		a = a[len(numberA):]

@@ -85,7 +85,8 @@ func (s *builder) alternativeLink(a *corpus.AntiPattern, uses []*corpus.Use, url
 			continue
 		}
 		if sec := sectionOf(use); sec != nil {
-			return &row{Text: catalog.Brief(sec.Title), URL: routes.Relative(url, s.DocumentURL(home), s.HeadingAnchor(home, sec)), Below: s.nameOf(home)}
+			link := routes.Relative(url, s.DocumentURL(home), s.HeadingAnchor(home, sec))
+			return &row{Text: catalog.Brief(sec.Title), URL: link, Below: s.nameOf(home)}
 		}
 	}
 	return &row{Text: s.nameOf(home), URL: s.documentLink(url, home), Below: s.placeOf(home)}

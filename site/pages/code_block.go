@@ -16,7 +16,8 @@ import (
 func (p *placement) CodeBlock(language, title, code string) template.HTML {
 	var w markup.Writer
 	if language == parse.DiagramLanguage { // without JavaScript, readers see the source of the diagram
-		w.Start("figure", markup.Class("code diagram"), markup.Attr("data-script", routes.Relative(p.url, theme.DiagramScript, "")))
+		script := routes.Relative(p.url, theme.DiagramScript, "")
+		w.Start("figure", markup.Class("code diagram"), markup.Attr("data-script", script))
 		w.Element("pre", code, markdown.Scrollable("", "Diagram")...)
 		w.Append("</figure>\n")
 		return w.HTML()
@@ -43,7 +44,10 @@ func languageName(language string) string {
 }
 
 var languageNames = map[string]string{
-	"": "", "text": "", "txt": "", "plain": "", "go": "Go", "js": "JavaScript", "javascript": "JavaScript", "ts": "TypeScript", "typescript": "TypeScript", "py": "Python",
-	"sh": "Shell", "bash": "Shell", "console": "Shell", "sql": "SQL", "json": "JSON", "yaml": "YAML", "yml": "YAML", "html": "HTML", "css": "CSS", "http": "HTTP", "toml": "TOML", "xml": "XML",
-	"jsx": "JSX", "tsx": "TSX", "pycon": "Python", "rb": "Ruby", "rs": "Rust", "erb": "ERB", "scss": "SCSS", "cpp": "C++", "csharp": "C#", "php": "PHP",
+	"": "", "text": "", "txt": "", "plain": "",
+	"go": "Go", "js": "JavaScript", "javascript": "JavaScript", "ts": "TypeScript", "typescript": "TypeScript",
+	"py": "Python", "sh": "Shell", "bash": "Shell", "console": "Shell", "sql": "SQL",
+	"json": "JSON", "yaml": "YAML", "yml": "YAML", "html": "HTML", "css": "CSS", "http": "HTTP", "toml": "TOML",
+	"xml": "XML", "jsx": "JSX", "tsx": "TSX", "pycon": "Python", "rb": "Ruby", "rs": "Rust", "erb": "ERB",
+	"scss": "SCSS", "cpp": "C++", "csharp": "C#", "php": "PHP",
 }

@@ -19,7 +19,8 @@ func (s *builder) parts(url string, size func(*corpus.Domain) int) []row {
 	var out []row
 	for _, d := range s.Corpus.Domains {
 		if n := size(d); n > 0 {
-			out = append(out, row{Text: catalog.DomainTitle(d), URL: routes.Relative(url, routes.DomainIndexPage(s.Corpus, url, d), ""), Below: fmt.Sprint(n)})
+			link := routes.Relative(url, routes.DomainIndexPage(s.Corpus, url, d), "")
+			out = append(out, row{Text: catalog.DomainTitle(d), URL: link, Below: fmt.Sprint(n)})
 		}
 	}
 	return out

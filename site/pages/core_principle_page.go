@@ -61,8 +61,11 @@ func (s *builder) coreSide(url string) *side {
 	}
 	for _, core := range s.Corpus.Cores {
 		out.Links = append(out.Links, row{
-			Text: catalog.Brief(core.Title), Number: strings.TrimPrefix(core.ID(), "C"), Count: numeral(len(s.Corpus.DerivedFrom(core))),
-			URL: routes.Relative(url, routes.CorePage(core), ""), Current: routes.CorePage(core) == url,
+			Text:    catalog.Brief(core.Title),
+			Number:  strings.TrimPrefix(core.ID(), "C"),
+			Count:   numeral(len(s.Corpus.DerivedFrom(core))),
+			URL:     routes.Relative(url, routes.CorePage(core), ""),
+			Current: routes.CorePage(core) == url,
 		})
 	}
 	return out
@@ -71,7 +74,13 @@ func (s *builder) coreSide(url string) *side {
 // derivedRules lists the principles that derive from a core principle, by domain. Primary derivations come first.
 func (s *builder) derivedRules(v *corePage, core *corpus.Core, url string) {
 	for _, p := range s.Corpus.DerivedFrom(core) {
-		r := row{Text: catalog.Brief(p.Title), URL: routes.Relative(url, routes.PrinciplePage(p), ""), Below: catalog.Brief(p.Lead().Text), Reason: p.Reason(core.Number), Class: "o"}
+		r := row{
+			Text:   catalog.Brief(p.Title),
+			URL:    routes.Relative(url, routes.PrinciplePage(p), ""),
+			Below:  catalog.Brief(p.Lead().Text),
+			Reason: p.Reason(core.Number),
+			Class:  "o",
+		}
 		if p.CoreNumbers()[0] == core.Number {
 			r.Class = "p"
 			v.First++
@@ -84,5 +93,9 @@ func (s *builder) derivedRules(v *corePage, core *corpus.Core, url string) {
 		v.Contents = append(v.Contents, row{Text: g.Title, URL: "#" + g.ID})
 		slices.SortStableFunc(g.Entries, func(a, b row) int { return cmp.Compare(b.Class, a.Class) })
 	}
-	v.Follow = count(v.Groups.Count(), "principle") + " " + map[bool]string{true: "follows", false: "follow"}[v.Groups.Count() == 1] + " from it"
+	verb := "follow"
+	if v.Groups.Count() == 1 {
+		verb = "follows"
+	}
+	v.Follow = count(v.Groups.Count(), "principle") + " " + verb + " from it"
 }

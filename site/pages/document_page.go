@@ -165,7 +165,12 @@ func (s *builder) header(v *documentPage, d *corpus.Document, url string) {
 		for _, m := range mentions {
 			if ref := d.Reference(m); ref != nil && ref.Principle != nil {
 				p := ref.Principle
-				out = append(out, row{Text: catalog.Brief(p.Title), Number: p.ID(), URL: routes.Relative(url, routes.PrinciplePage(p), ""), Card: markup.Attributes(s.card(p))})
+				out = append(out, row{
+					Text:   catalog.Brief(p.Title),
+					Number: p.ID(),
+					URL:    routes.Relative(url, routes.PrinciplePage(p), ""),
+					Card:   markup.Attributes(s.card(p)),
+				})
 			}
 		}
 		return out
@@ -175,7 +180,8 @@ func (s *builder) header(v *documentPage, d *corpus.Document, url string) {
 	v.Also = rules(d.Header.Also)
 	for _, l := range d.Header.CrossLinks {
 		if ref := d.Reference(l.Mention); ref != nil && ref.Target != nil {
-			v.See = append(v.See, row{Text: s.nameOf(ref.Target), URL: routes.Relative(url, s.DocumentURL(ref.Target), ref.Anchor), Reason: l.Purpose})
+			link := routes.Relative(url, s.DocumentURL(ref.Target), ref.Anchor)
+			v.See = append(v.See, row{Text: s.nameOf(ref.Target), URL: link, Reason: l.Purpose})
 		}
 	}
 }

@@ -119,7 +119,8 @@ func (s *plan) linkGrid(url string) linkGrid {
 			}
 			r.Entries = append(r.Entries, cell)
 		}
-		grid.Rows, grid.DomainsPerRow = append(grid.Rows, r), max(grid.DomainsPerRow, len(from.Domains))
+		grid.Rows = append(grid.Rows, r)
+		grid.DomainsPerRow = max(grid.DomainsPerRow, len(from.Domains))
 	}
 	return grid
 }

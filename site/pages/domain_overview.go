@@ -23,7 +23,8 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 	}
 	for _, doc := range d.Documents {
 		if doc != d.First {
-			out.Documents = append(out.Documents, row{Text: s.NameIn(doc), URL: s.documentLink(url, doc), Below: subjectOf(doc)})
+			guide := row{Text: s.NameIn(doc), URL: s.documentLink(url, doc), Below: subjectOf(doc)}
+			out.Documents = append(out.Documents, guide)
 		}
 	}
 	for _, p := range d.Principles {

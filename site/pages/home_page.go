@@ -208,7 +208,8 @@ func firstClause(text string) string {
 // homeExamples returns example queries: the most cited anti-patterns of different domains, and the chain's
 // principle.
 func (s *builder) homeExamples(c *chain) []row {
-	patterns := slices.DeleteFunc(slices.Clone(s.Corpus.AntiPatterns), func(a *corpus.AntiPattern) bool { return a.Domain == nil })
+	patterns := slices.Clone(s.Corpus.AntiPatterns)
+	patterns = slices.DeleteFunc(patterns, func(a *corpus.AntiPattern) bool { return a.Domain == nil })
 	slices.SortStableFunc(patterns, func(a, b *corpus.AntiPattern) int {
 		return cmp.Compare(len(s.Corpus.Uses(b.ID)), len(s.Corpus.Uses(a.ID)))
 	})
@@ -254,7 +255,7 @@ func (s *builder) homeCores(p *homePage) {
 
 // numberWord spells out a small number.
 func numberWord(n int) string {
-	words := []string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"}
+	words := strings.Fields("no one two three four five six seven eight nine ten eleven twelve")
 	if n < len(words) {
 		return words[n]
 	}
@@ -360,7 +361,8 @@ func (s *builder) recentlyChanged(url string, most int) []changed {
 			text = in
 			in = "Overview"
 		}
-		out = append(out, changed{row{Text: text, URL: s.documentLink(url, d), Below: in}, at.Format("2006-01-02"), at.Format("2 Jan")})
+		link := row{Text: text, URL: s.documentLink(url, d), Below: in}
+		out = append(out, changed{link, at.Format("2006-01-02"), at.Format("2 Jan")})
 	}
 	return out
 }

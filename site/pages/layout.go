@@ -141,8 +141,12 @@ func (f *frame) Frame() *frame { return f }
 
 // The content security policies allow only the site's own files. Diagrams also need inline styles.
 const (
-	policy        = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self'; media-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'self'"
-	diagramPolicy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; img-src 'self'; media-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'self'"
+	policy        = scriptSources + "style-src 'self'; " + otherSources
+	diagramPolicy = scriptSources + "style-src 'self' 'unsafe-inline'; " + otherSources
+
+	scriptSources = "default-src 'none'; script-src 'self'; "
+	otherSources  = "font-src 'self'; img-src 'self'; media-src 'self'; connect-src 'self'; " +
+		"base-uri 'none'; form-action 'self'"
 )
 
 // hold returns text unchanged, and relaxes the page's policy if the text contains a diagram.
@@ -234,7 +238,11 @@ func (s *builder) bar(root, section string) []row {
 		domain = []row{{Text: text, URL: root + routes.EscapePath(s.domainURL(d)), Current: section == inDomains}}
 	}
 	return append(domain, siteLinks(root, section, []siteLink{
-		{inDomains, s.index.Domains}, {inAntiPatterns, s.index.AntiPatterns}, {inReview, s.index.Checklists}, {inMatrix, s.matrixURL()}, {inChanges, s.changesURL()},
+		{inDomains, s.index.Domains},
+		{inAntiPatterns, s.index.AntiPatterns},
+		{inReview, s.index.Checklists},
+		{inMatrix, s.matrixURL()},
+		{inChanges, s.changesURL()},
 		{inDocs, s.docsURL()},
 	})...)
 }
@@ -297,7 +305,8 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 		out.Links = []row{{Text: "All its principles", URL: s.domainLink(url, d)}}
 	} else {
 		for _, doc := range nearby(d.Documents, func(doc *corpus.Document) bool { return s.DocumentURL(doc) == url }) {
-			out.Links = append(out.Links, row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.DocumentURL(doc) == url})
+			link := row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.DocumentURL(doc) == url}
+			out.Links = append(out.Links, link)
 		}
 	}
 	if rules {

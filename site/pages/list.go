@@ -19,12 +19,20 @@ func (s *builder) contentPages() []Page {
 			if p.IsDuplicate() {
 				continue // a duplicate, which the check reports
 			}
-			out = append(out, Page{URL: routes.PrinciplePage(p), Source: p.Document.Path + " " + p.ID(), render: func(s *builder) view { return s.principle(p, i) }})
+			out = append(out, Page{
+				URL:    routes.PrinciplePage(p),
+				Source: p.Document.Path + " " + p.ID(),
+				render: func(s *builder) view { return s.principle(p, i) },
+			})
 		}
 	}
 	for _, core := range s.Corpus.Cores {
 		if s.Corpus.CoreByNumber(core.Number) == core {
-			out = append(out, Page{URL: routes.CorePage(core), Source: core.Document.Path + " " + core.ID(), render: func(s *builder) view { return s.core(core) }})
+			out = append(out, Page{
+				URL:    routes.CorePage(core),
+				Source: core.Document.Path + " " + core.ID(),
+				render: func(s *builder) view { return s.core(core) },
+			})
 		}
 	}
 	if s.matrixURL() != "" && !routes.HasDocumentAt(s.Corpus, routes.MatrixPage(s.Corpus)) {
@@ -33,7 +41,8 @@ func (s *builder) contentPages() []Page {
 	out = append(out, s.collections()...)
 	out = append(out, Page{URL: routes.SearchPage, Source: "the search page", render: (*builder).searchPage})
 	for i, url := range s.index.Alphabet {
-		out = append(out, Page{URL: url, Source: "the index from A to Z", render: func(s *builder) view { return s.indexPage(i) }})
+		render := func(s *builder) view { return s.indexPage(i) }
+		out = append(out, Page{URL: url, Source: "the index from A to Z", render: render})
 	}
 	return out
 }
@@ -69,10 +78,12 @@ func (s *builder) collections() []Page {
 	}
 	add(s.changesURL(), (*builder).changesPage)
 	add(s.index.Decisions, func(s *builder) view {
-		return s.registerOf(s.index.Decisions, "Decision index", func(k corpus.RegisterKind) bool { return k == corpus.Decisions })
+		isDecisions := func(k corpus.RegisterKind) bool { return k == corpus.Decisions }
+		return s.registerOf(s.index.Decisions, "Decision index", isDecisions)
 	})
 	add(s.index.IDs, func(s *builder) view {
-		return s.registerOf(s.index.IDs, "Requirements and ideas", func(k corpus.RegisterKind) bool { return k != corpus.Decisions })
+		isOther := func(k corpus.RegisterKind) bool { return k != corpus.Decisions }
+		return s.registerOf(s.index.IDs, "Requirements and ideas", isOther)
 	})
 	add(s.index.Phases, (*builder).phasesPage)
 	for _, d := range s.Corpus.Domains {

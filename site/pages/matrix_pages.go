@@ -222,19 +222,27 @@ func (s *builder) coverage(page, label string, wanted func(*corpus.Domain) bool)
 		if !wanted(d) {
 			continue
 		}
-		r := coverageRow{row: row{Text: catalog.DomainTitle(d), URL: s.domainLink(page, d)}, Principles: len(d.Principles), Documents: len(d.Documents), Cells: make([]int, len(t.Columns))}
+		r := coverageRow{
+			row:        row{Text: catalog.DomainTitle(d), URL: s.domainLink(page, d)},
+			Principles: len(d.Principles),
+			Documents:  len(d.Documents),
+			Cells:      make([]int, len(t.Columns)),
+		}
 		for _, doc := range d.Documents {
 			r.Violations += len(doc.Violations())
 		}
 		for _, p := range d.Principles {
 			for _, n := range p.CoreNumbers() {
-				if at := slices.IndexFunc(t.Columns, func(c row) bool { return c.Number == fmt.Sprintf("C%d", n) }); at >= 0 {
+				id := fmt.Sprintf("C%d", n)
+				if at := slices.IndexFunc(t.Columns, func(c row) bool { return c.Number == id }); at >= 0 {
 					r.Cells[at]++
 					t.All.Cells[at]++
 				}
 			}
 		}
-		t.All.Principles, t.All.Documents, t.All.Violations = t.All.Principles+r.Principles, t.All.Documents+r.Documents, t.All.Violations+r.Violations
+		t.All.Principles += r.Principles
+		t.All.Documents += r.Documents
+		t.All.Violations += r.Violations
 		t.Rows = append(t.Rows, r)
 	}
 	return t
@@ -268,11 +276,13 @@ func (s *builder) gaps(page string) (out groups[row]) {
 	}
 	for _, d := range s.Corpus.Documents {
 		for _, p := range d.Applied() {
-			if slices.ContainsFunc(s.Corpus.SectionsOf(p), func(a *corpus.AnnotatedSection) bool { return a.Document == d }) {
+			isInDocument := func(a *corpus.AnnotatedSection) bool { return a.Document == d }
+			if slices.ContainsFunc(s.Corpus.SectionsOf(p), isInDocument) {
 				continue
 			}
+			text := s.titleFrom(d, d.Domain) + ": " + catalog.Brief(p.Title)
 			out.add("sections", "Principles that a document applies but has no section for",
-				row{Text: s.titleFrom(d, d.Domain) + ": " + catalog.Brief(p.Title), URL: routes.Relative(page, routes.PrinciplePage(p), "")})
+				row{Text: text, URL: routes.Relative(page, routes.PrinciplePage(p), "")})
 		}
 	}
 	return out

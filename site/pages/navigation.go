@@ -104,7 +104,13 @@ type treeView struct {
 // newTreeView includes the open sections, and then closed ones, level by level, up to maxListed entries.
 func (s *builder) newTreeView(current *nav.Node, url string) *treeView {
 	root := s.Navigation().Root
-	v := &treeView{builder: s, url: url, current: current, open: map[*nav.Node]bool{root: true}, included: map[*nav.Node]bool{}}
+	v := &treeView{
+		builder:  s,
+		url:      url,
+		current:  current,
+		open:     map[*nav.Node]bool{root: true},
+		included: map[*nav.Node]bool{},
+	}
 	for n := current; n != nil; n = n.Parent {
 		v.open[n] = true
 	}
@@ -147,7 +153,8 @@ func (v *treeView) writeChildren(w *markup.Writer, parent *nav.Node, contents []
 		return
 	}
 	writeRest := func(text string, nearest *nav.Node) {
-		w.Append(links("\n<li>", []row{{Text: text, URL: v.nodeLink(nearest.First(), v.url).URL, Class: "soft"}}, "</li>"))
+		rest := row{Text: text, URL: v.nodeLink(nearest.First(), v.url).URL, Class: "soft"}
+		w.Append(links("\n<li>", []row{rest}, "</li>"))
 	}
 	start := slices.Index(parent.Children, visible[0])
 	if start > 0 {

@@ -84,5 +84,6 @@ func divide(b *parse.Block, leadEnd int) []markdown.Passage {
 
 // continuesMarkup reports whether a link or an emphasis starts before an offset and ends after it.
 func continuesMarkup(prose *parse.Prose, offset int) bool {
-	return slices.ContainsFunc(prose.Inlines, func(in parse.Inline) bool { return in.Start < offset && offset < in.End })
+	surrounds := func(in parse.Inline) bool { return in.Start < offset && offset < in.End }
+	return slices.ContainsFunc(prose.Inlines, surrounds)
 }

@@ -112,9 +112,11 @@ func (s *builder) phaseEntry(p *phase, url string) registered {
 		out.Named = append(out.Named, row{Text: s.titleFrom(d, nil), URL: s.documentLink(url, d)})
 	}
 	for _, e := range p.entries {
-		out.Named = append(out.Named, row{Text: e.ID + " " + catalog.Brief(e.Title), URL: routes.Relative(url, s.EntryPage(e), strings.ToLower(e.ID))})
+		link := routes.Relative(url, s.EntryPage(e), strings.ToLower(e.ID))
+		out.Named = append(out.Named, row{Text: e.ID + " " + catalog.Brief(e.Title), URL: link})
 	}
-	mentions := xslices.Filter(s.Corpus.Uses(p.name), func(use *corpus.Use) bool { return use.Block.Table == nil }) // rows are listed above
+	// Rows are listed above.
+	mentions := xslices.Filter(s.Corpus.Uses(p.name), func(use *corpus.Use) bool { return use.Block.Table == nil })
 	out.Named = append(out.Named, s.uses(mentions, url)...)
 	return out
 }

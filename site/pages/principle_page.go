@@ -97,7 +97,8 @@ func (s *builder) statement(p *corpus.Principle, url string) template.HTML {
 		return s.part(d, span, url)
 	}
 	for _, b := range d.Blocks {
-		listsReasons := strings.HasPrefix(b.Prose.Text, "Why: This derives from ") && strings.HasSuffix(b.Prose.Text, ").")
+		text := b.Prose.Text
+		listsReasons := strings.HasPrefix(text, "Why: This derives from ") && strings.HasSuffix(text, ").")
 		if listsReasons && span.Contains(b.Span.Start) {
 			before := source.Span{Start: span.Start, End: b.Span.Start}
 			after := source.Span{Start: b.Span.End, End: span.End}
@@ -237,7 +238,8 @@ func (s *builder) buildsOn(p *corpus.Principle, url string) []row {
 	for _, ref := range p.Document.ReferencesIn(p.Statement) {
 		if other := ref.Principle; other != nil && other.Domain != p.Domain && !named[other] {
 			named[other] = true
-			out = append(out, row{Text: catalog.DomainTitle(other.Domain) + " " + other.ID(), URL: routes.Relative(url, routes.PrinciplePage(other), "")})
+			name := catalog.DomainTitle(other.Domain) + " " + other.ID()
+			out = append(out, row{Text: name, URL: routes.Relative(url, routes.PrinciplePage(other), "")})
 		}
 	}
 	return out

@@ -30,7 +30,8 @@ func (s *builder) permalinks() []Page {
 	for _, short := range routes.Permalinks(s.Corpus) {
 		switch {
 		case short.Principle != nil:
-			add(short, routes.PrinciplePage(short.Principle), "", short.Principle.Name()+" "+catalog.Brief(short.Principle.Title))
+			p := short.Principle
+			add(short, routes.PrinciplePage(p), "", p.Name()+" "+catalog.Brief(p.Title))
 		case short.Core != nil:
 			add(short, routes.CorePage(short.Core), "", short.Core.ID()+" "+catalog.Brief(short.Core.Title))
 		case short.AntiPattern != nil:
@@ -59,7 +60,8 @@ func (s *builder) formerPages() []Page {
 		if old.Retired == nil {
 			return s.redirect(old.Path, source, old.Target, "", movedTitle)
 		}
-		return Page{URL: old.Path, Source: source, write: func(s *builder, w io.Writer) error { return s.retiredPage(old, w) }}
+		write := func(s *builder, w io.Writer) error { return s.retiredPage(old, w) }
+		return Page{URL: old.Path, Source: source, write: write}
 	})
 }
 
@@ -72,5 +74,10 @@ func (s *builder) retiredPage(old routes.FormerPage, w io.Writer) error {
 	return s.render(struct {
 		*frame
 		Name, Why, Current string
-	}{s.frame(old.Path, "retired", name.String()+" is retired", ""), name.String(), old.Retired.Why, routes.Relative(old.Path, current, "")}, w)
+	}{
+		frame:   s.frame(old.Path, "retired", name.String()+" is retired", ""),
+		Name:    name.String(),
+		Why:     old.Retired.Why,
+		Current: routes.Relative(old.Path, current, ""),
+	}, w)
 }

@@ -49,7 +49,8 @@ func standardTargets(d *corpus.Document) []*referenceTarget {
 		prose := v.Row.Cells[0].Prose
 		for _, citation := range standards.Find(prose.Text) {
 			if citation.URL != "" {
-				out = append(out, &referenceTarget{Span: prose.Span(citation.Start, citation.End), standard: &citation.Entry})
+				span := prose.Span(citation.Start, citation.End)
+				out = append(out, &referenceTarget{Span: span, standard: &citation.Entry})
 			}
 		}
 	}
@@ -63,7 +64,8 @@ func withStandardLinks(text string) template.HTML {
 	for _, c := range standards.Find(text) {
 		if c.URL != "" && c.Start >= written {
 			w.Text(text[written:c.Start])
-			w.Element("a", text[c.Start:c.End], markup.Class("standard"), markup.Attr("href", c.URL), markup.Attr("title", c.Title))
+			w.Element("a", text[c.Start:c.End],
+				markup.Class("standard"), markup.Attr("href", c.URL), markup.Attr("title", c.Title))
 			written = c.End
 		}
 	}
@@ -96,7 +98,8 @@ func (s *builder) indexEntry(ref *corpus.Reference) (page, fragment string) {
 
 // withTitle extends the link of a citation to the title after its number.
 func (s *builder) withTitle(span source.Span, m *parse.Mention, claim *corpus.CitedTitle) source.Span {
-	if claim == nil || claim.Of != m.Number || !strings.HasPrefix(m.After(), " ") || strings.HasPrefix(m.After(), " (") {
+	after := m.After()
+	if claim == nil || claim.Of != m.Number || !strings.HasPrefix(after, " ") || strings.HasPrefix(after, " (") {
 		return span
 	}
 	if claim.Span.Start <= span.End+1 {
@@ -174,7 +177,8 @@ func (s *builder) describe(ref *corpus.Reference) string {
 		return catalog.Brief(ref.AntiPattern.Summary)
 	case len(ref.Entries) > 1:
 		last := ref.Entries[len(ref.Entries)-1]
-		return fmt.Sprintf("%d ids, from %s: %s to %s: %s", len(ref.Entries), ref.Entry.ID, catalog.Brief(ref.Entry.Title), last.ID, catalog.Brief(last.Title))
+		return fmt.Sprintf("%d ids, from %s: %s to %s: %s",
+			len(ref.Entries), ref.Entry.ID, catalog.Brief(ref.Entry.Title), last.ID, catalog.Brief(last.Title))
 	case ref.Target != nil:
 		return catalog.Brief(ref.Target.Title)
 	}

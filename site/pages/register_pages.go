@@ -100,7 +100,8 @@ func (s *builder) registered(e *corpus.Entry, reason explanation, url string) re
 		fact("requires a " + e.Requires)
 	}
 	for _, met := range s.docsByRequirement()[e.ID] {
-		out.Facts = append(out.Facts, "met by "+row{Text: s.nameOf(met), URL: s.documentLink(url, met), Class: "link"}.link())
+		document := row{Text: s.nameOf(met), URL: s.documentLink(url, met), Class: "link"}
+		out.Facts = append(out.Facts, "met by "+document.link())
 	}
 	register := e.Register.Document
 	if cell := reasonCell(e); cell != nil {

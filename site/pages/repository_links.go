@@ -41,7 +41,8 @@ func (s *builder) repositoryURL(view, name string) string {
 	if repository == "" {
 		return ""
 	}
-	return repository + part + view + "/HEAD/" + strings.TrimPrefix(routes.EscapePath(path.Join(s.options.Folder, name)), "./")
+	file := strings.TrimPrefix(routes.EscapePath(path.Join(s.options.Folder, name)), "./")
+	return repository + part + view + "/HEAD/" + file
 }
 
 // repository returns the URL of the repository or "", and the separator that its host uses before "blob".

@@ -114,7 +114,8 @@ func (s *Server) check(ctx context.Context, loaded *state) {
 }
 
 // policy is the content security policy of the preview. It allows the connection for live reload.
-const policy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; img-src 'self'; media-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+const policy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; " +
+	"img-src 'self'; media-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
 // missingPage is the 404 page. The preview always serves the site at /, regardless of its configured URL.
 const missingPage = "404.html"
@@ -129,7 +130,9 @@ const (
 // ServeHTTP implements [http.Handler].
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !s.allowed(r) {
-		http.Error(w, "This preview accepts only local host names. To use another name, run atelier serve with --addr.", http.StatusForbidden)
+		const message = "This preview accepts only local host names. " +
+			"To use another name, run atelier serve with --addr."
+		http.Error(w, message, http.StatusForbidden)
 		return
 	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
@@ -177,10 +180,12 @@ func (s *Server) page(w http.ResponseWriter, r *http.Request) {
 	live := func(content []byte) []byte { return withLiveReload(content, s.token(state)) }
 	switch {
 	case state.problem != nil:
-		send(w, r, http.StatusInternalServerError, ".html", live(errorPage("The corpus cannot be loaded", state.problem.Error(), reloadHint)))
+		page := errorPage("The corpus cannot be loaded", state.problem.Error(), reloadHint)
+		send(w, r, http.StatusInternalServerError, ".html", live(page))
 		return
 	case state.site == nil:
-		send(w, r, http.StatusServiceUnavailable, ".html", live(errorPage("The corpus is being loaded", "This takes a moment.", "The page will reload automatically.")))
+		page := errorPage("The corpus is being loaded", "This takes a moment.", "The page will reload automatically.")
+		send(w, r, http.StatusServiceUnavailable, ".html", live(page))
 		return
 	}
 	site := state.site
@@ -209,7 +214,8 @@ func (s *Server) page(w http.ResponseWriter, r *http.Request) {
 		name = missingPage
 	}
 	if err != nil {
-		send(w, r, http.StatusInternalServerError, ".html", live(errorPage("The page cannot be rendered", err.Error(), reloadHint)))
+		page := errorPage("The page cannot be rendered", err.Error(), reloadHint)
+		send(w, r, http.StatusInternalServerError, ".html", live(page))
 		return
 	}
 	if path.Ext(name) == ".html" {

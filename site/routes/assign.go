@@ -96,7 +96,13 @@ type Clash struct {
 // Assign assigns a URL to everything in the corpus.
 func Assign(c *corpus.Corpus) *Table {
 	c = c.Published()
-	t := &Table{Indexes: indexPages(c), documents: map[*corpus.Document]string{}, files: map[string]string{}, taken: map[string]string{}, folders: map[string]bool{}}
+	t := &Table{
+		Indexes:   indexPages(c),
+		documents: map[*corpus.Document]string{},
+		files:     map[string]string{},
+		taken:     map[string]string{},
+		folders:   map[string]bool{},
+	}
 	t.reserve(c)
 	t.assignDocuments(c)
 	t.assignSiteFiles(c)
@@ -158,9 +164,18 @@ func (t *Table) Claimed() []string { return slices.Sorted(maps.Keys(t.taken)) }
 // reserve claims the URLs of the built-in pages and files.
 func (t *Table) reserve(c *corpus.Corpus) {
 	for page, what := range map[string]string{
-		HomePage: "the home page", NotFoundPage: "the 404 page", SearchPage: "the search page", AlphabetPage: "the A–Z index", ChangesPage: "the changes page",
-		LLMsFile: "a file for language models", LLMsFullFile: "a file for language models", ModelFile: "the JSON model", SiteMapFile: "the sitemap", FeedFile: "the feed",
-		".nojekyll": "a file for web hosts", SiteMarker: "its marker file",
+		HomePage:     "the home page",
+		NotFoundPage: "the 404 page",
+		SearchPage:   "the search page",
+		AlphabetPage: "the A–Z index",
+		ChangesPage:  "the changes page",
+		LLMsFile:     "a file for language models",
+		LLMsFullFile: "a file for language models",
+		ModelFile:    "the JSON model",
+		SiteMapFile:  "the sitemap",
+		FeedFile:     "the feed",
+		".nojekyll":  "a file for web hosts",
+		SiteMarker:   "its marker file",
 	} {
 		t.claim(page, what)
 	}
@@ -245,7 +260,8 @@ func (t *Table) assignDocuments(c *corpus.Corpus) {
 	}
 	if home != nil {
 		t.movedHome = Alias{home, t.documents[home]}
-		t.documents[home], t.aliases = HomePage, append(t.aliases, t.movedHome)
+		t.documents[home] = HomePage
+		t.aliases = append(t.aliases, t.movedHome)
 	}
 }
 

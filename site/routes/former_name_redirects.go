@@ -69,7 +69,8 @@ func (t *Table) assignFormerIndexPages(c *corpus.Corpus, earlier map[string][]st
 		for _, old := range earlier[PrintPage(d)] {
 			for _, index := range []string{t.Indexes.Checklists, t.Indexes.AntiPatterns, domainLinksFolder} {
 				if part := DomainIndexPage(c, index, d); t.taken[FoldPath(part)] != "" {
-					t.addFormerPage(path.Join(path.Dir(part), path.Base(path.Dir(old))+".html"), FormerPage{Target: part})
+					formerPart := path.Join(path.Dir(part), path.Base(path.Dir(old))+".html")
+					t.addFormerPage(formerPart, FormerPage{Target: part})
 				}
 			}
 		}
@@ -81,8 +82,10 @@ func (t *Table) assignFormerAnchors(c *corpus.Corpus) {
 	seen := map[corpus.Name]bool{}
 	for _, f := range c.FormerNames {
 		anchor := f.Former.Anchor
+		now, last := c.Successor(f.Former)
+		inSameFile := last != nil && now.Path == f.Former.Path
 		// The site's own ids have capitals, so a slug can't take their place.
-		if now, last := c.Successor(f.Former); last != nil && now.Path == f.Former.Path && anchor == parse.Slug(anchor) && !seen[f.Former] {
+		if inSameFile && anchor == parse.Slug(anchor) && !seen[f.Former] {
 			t.formerAnchors[now] = append(t.formerAnchors[now], anchor)
 			seen[f.Former] = true
 		}

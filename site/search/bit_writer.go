@@ -14,7 +14,8 @@ type bitWriter struct {
 
 // bits writes the lowest n bits of a value, for n up to 59.
 func (w *bitWriter) bits(value, n int) {
-	w.value, w.n = w.value<<n|uint64(value)&(1<<n-1), w.n+n
+	w.value = w.value<<n | uint64(value)&(1<<n-1)
+	w.n += n
 	for ; w.n >= 6; w.n -= 6 {
 		w.out = append(w.out, alphabet[w.value>>(w.n-6)&63])
 	}

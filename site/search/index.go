@@ -108,7 +108,8 @@ func (x *Index) Add(p Page, units []*Unit) {
 		}
 		x.units = append(x.units, stored)
 	}
-	p.Title, p.Place = strings.Clone(p.Title), strings.Clone(p.Place)
+	p.Title = strings.Clone(p.Title)
+	p.Place = strings.Clone(p.Place)
 	x.pages = append(x.pages, p)
 }
 

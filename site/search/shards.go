@@ -69,7 +69,8 @@ func (x *Index) Shards() iter.Seq[Shard] {
 			return
 		}
 		for i := 0; i < len(x.units); i += unitsPerShard {
-			if !yield(Shard{"u" + strconv.Itoa(i/unitsPerShard), unitShard(x.units[i:min(i+unitsPerShard, len(x.units))])}) {
+			units := x.units[i:min(i+unitsPerShard, len(x.units))]
+			if !yield(Shard{"u" + strconv.Itoa(i/unitsPerShard), unitShard(units)}) {
 				return
 			}
 		}
@@ -160,7 +161,8 @@ func unitLine(u *Unit) string {
 	if u.URL == defaultURL(u) {
 		address = "."
 	}
-	line := string(u.Kind) + plaintext.OneLine(u.Label) + "\t" + plaintext.OneLine(u.Excerpt) + "\t" + address + "\t" + plaintext.OneLine(u.Note)
+	line := string(u.Kind) + plaintext.OneLine(u.Label) + "\t" + plaintext.OneLine(u.Excerpt) + "\t" +
+		address + "\t" + plaintext.OneLine(u.Note)
 	return strings.TrimSuffix(strings.TrimSuffix(line, "\t"), "\t.")
 }
 

@@ -28,8 +28,10 @@ func (x *Index) synonymLine() string {
 	for _, typed := range slices.Sorted(maps.Keys(all)) {
 		var ways []string
 		for _, said := range all[typed] {
-			if words := Words(said); len(words) > 0 && x.hasAll(words) && !slices.Contains(ways, strings.Join(words, " ")) {
-				ways = append(ways, strings.Join(words, " "))
+			words := Words(said)
+			way := strings.Join(words, " ")
+			if len(words) > 0 && x.hasAll(words) && !slices.Contains(ways, way) {
+				ways = append(ways, way)
 			}
 		}
 		if key := strings.Join(Words(typed), "-"); key != "" && !strings.Contains(key, ":") && len(ways) > 0 {

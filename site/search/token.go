@@ -82,7 +82,9 @@ func startsWord(text string) bool {
 }
 
 // plainLetters replaces letters that Unicode doesn't decompose.
-var plainLetters = strings.NewReplacer("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ı", "i", "ς", "σ")
+var plainLetters = strings.NewReplacer(
+	"ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ı", "i", "ς", "σ",
+)
 
 // fold lowercases a word, and removes accents and optional vowel marks. Other marks stay, because they are
 // part of the spelling, as in Japanese or Hindi.

@@ -30,7 +30,8 @@ func siteAddressTaken(p *check.Pass) {
 			}
 		case clash.Document == nil:
 			movedFile(p, clash, links[clash.File])
-		case documents[strings.ToLower(clash.Document.Path)] == 1: // paths that differ only in case have their own finding
+		case documents[strings.ToLower(clash.Document.Path)] == 1:
+			// Paths that differ only in case have their own finding.
 			movedDocument(p, clash)
 		}
 	}
@@ -53,12 +54,14 @@ func takenAlias(p *check.Pass, clash routes.Clash) {
 func movedDocument(p *check.Pass, clash routes.Clash) {
 	d := clash.Document
 	p.Report(diag.At(d.File, d.TitleSpan, d.Path).Help("rename the document so that its URL can match its path").
-		Say("this document is published at “%s”, because “%s” is already used by %s", clash.Got, clash.Wanted, clash.By))
+		Say("this document is published at “%s”, because “%s” is already used by %s",
+			clash.Got, clash.Wanted, clash.By))
 }
 
 // movedFile reports a file at the first link to it.
 func movedFile(p *check.Pass, clash routes.Clash, link *corpus.Reference) {
 	p.Report(diag.At(link.From.File, rules.PathSpan(link), clash.File).
 		Help("rename the file so that its URL can match its path").
-		Say("the file “%s” is published at “%s”, because its own path is already used by %s", clash.File, clash.Got, clash.By))
+		Say("the file “%s” is published at “%s”, because its own path is already used by %s",
+			clash.File, clash.Got, clash.By))
 }

@@ -33,7 +33,8 @@ type File struct {
 func Build(t testing.TB, fsys fs.FS) []File {
 	t.Helper()
 	c := Load(t, fsys)
-	return BuildCorpus(t, c, fsys, site.Options{Findings: checktest.Run(c, check.Combine(rules.Checks), check.Options{}).Diagnostics})
+	findings := checktest.Run(c, check.Combine(rules.Checks), check.Options{}).Diagnostics
+	return BuildCorpus(t, c, fsys, site.Options{Findings: findings})
 }
 
 // BuildCorpus renders a loaded corpus with options.

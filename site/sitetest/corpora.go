@@ -71,7 +71,8 @@ description: Rules of the other domain.
 # Other — First Principles
 
 ### P1. Waits are Bounded
-Every wait ends, see ` + "`domains/sample/long-topic.md`" + ` and sample P1. This derives from ` + "`C1 Correctness`" + ` (a hang is wrong).
+Every wait ends, see ` + "`domains/sample/long-topic.md`" + ` and sample P1. ` +
+	`This derives from ` + "`C1 Correctness`" + ` (a hang is wrong).
 
 | P-rule | Core | Why |
 |--------|------|-----|

@@ -26,7 +26,8 @@ func ParsePage(t testing.TB, content []byte) *Page {
 	}
 	p := &Page{IDs: map[string]int{}, Root: root}
 	for n := range root.Descendants() {
-		if n.Type == html.ElementNode && (n.Data == "style" || (n.Data == "script" && (n.FirstChild != nil || len(n.Attr) == 0 || n.Attr[0].Key != "src"))) {
+		isExternal := n.FirstChild == nil && len(n.Attr) > 0 && n.Attr[0].Key == "src"
+		if n.Type == html.ElementNode && (n.Data == "style" || (n.Data == "script" && !isExternal)) {
 			t.Errorf("an inline %s, which a strict policy forbids", n.Data)
 		}
 		for _, a := range n.Attr {
@@ -114,7 +115,8 @@ func Find(root *html.Node, tag, attribute, value string) []*html.Node {
 			continue
 		}
 		for _, a := range n.Attr {
-			if a.Key == attribute && (a.Val == value || (attribute == "class" && strings.Contains(" "+a.Val+" ", " "+value+" "))) {
+			hasClass := attribute == "class" && strings.Contains(" "+a.Val+" ", " "+value+" ")
+			if a.Key == attribute && (a.Val == value || hasClass) {
 				out = append(out, n)
 			}
 		}

@@ -17,7 +17,9 @@ func WriteAccent(w io.Writer, color string) error {
 	}
 	hue, saturation, lightness := accent.HSLuv()
 	shades := func(saturation, light, dark float64) string {
-		return fmt.Sprintf("light-dark(%s, %s)", colorful.HSLuv(hue, saturation, light).Hex(), colorful.HSLuv(hue, saturation, dark).Hex())
+		onLight := colorful.HSLuv(hue, saturation, light)
+		onDark := colorful.HSLuv(hue, saturation, dark)
+		return fmt.Sprintf("light-dark(%s, %s)", onLight.Hex(), onDark.Hex())
 	}
 	_, err = fmt.Fprintf(w, ":root {\n  --accent: %s;\n  --half: %s;\n  --tint: %s;\n}\n",
 		shades(saturation, min(lightness, maxOnLight), max(lightness, minOnDark)),

@@ -70,7 +70,13 @@ type unitBuilder struct {
 // documentUnits returns what a search can find in a document. Each text is in only one
 // unit. Generated blocks are left out, because their sources are found anyway.
 func (s *indexer) documentUnits(d *corpus.Document) []*search.Unit {
-	b := &unitBuilder{s: s, doc: d, bySection: map[*parse.Section]*search.Unit{}, byRow: map[*parse.Row]*search.Unit{}, quiet: map[*parse.Block]bool{}}
+	b := &unitBuilder{
+		s:         s,
+		doc:       d,
+		bySection: map[*parse.Section]*search.Unit{},
+		byRow:     map[*parse.Row]*search.Unit{},
+		quiet:     map[*parse.Block]bool{},
+	}
 	b.document()
 	b.sections()
 	b.asides()
@@ -115,7 +121,13 @@ func (b *unitBuilder) sections() {
 		if sec.Block.Generated {
 			continue
 		}
-		u := search.Unit{Kind: search.Section, URL: "#" + b.s.HeadingAnchor(b.doc, sec), Label: sec.Title, Title: sec.Title, Headings: b.headings(above)}
+		u := search.Unit{
+			Kind:     search.Section,
+			URL:      "#" + b.s.HeadingAnchor(b.doc, sec),
+			Label:    sec.Title,
+			Title:    sec.Title,
+			Headings: b.headings(above),
+		}
 		if sec.Annotation.Len() > 0 {
 			u.Headings += " " + strings.TrimPrefix(sec.Text, sec.Title)
 			u.Topic = b.topic(sec.Principles)
@@ -212,7 +224,16 @@ func (b *unitBuilder) rows() {
 	}
 	for _, a := range b.s.Corpus.AntiPatterns {
 		if a.Document == b.doc && b.s.Corpus.AntiPattern(a.ID) == a {
-			b.byRow[a.Row] = b.add(search.Unit{Kind: search.AntiPattern, URL: routes.Relative(b.s.DocumentURL(b.doc), b.s.PatternPage(a), a.ID), Label: a.ID, Excerpt: a.Summary, Note: b.s.domainOf(a), IDs: []string{a.ID}, Title: catalog.PatternName(a), Headings: b.headings(nil)})
+			b.byRow[a.Row] = b.add(search.Unit{
+				Kind:     search.AntiPattern,
+				URL:      routes.Relative(b.s.DocumentURL(b.doc), b.s.PatternPage(a), a.ID),
+				Label:    a.ID,
+				Excerpt:  a.Summary,
+				Note:     b.s.domainOf(a),
+				IDs:      []string{a.ID},
+				Title:    catalog.PatternName(a),
+				Headings: b.headings(nil),
+			})
 		}
 	}
 	for _, r := range b.s.Corpus.Registers {
@@ -247,7 +268,8 @@ func (b *unitBuilder) entry(e *corpus.Entry) search.Unit {
 // violation returns the unit of a violation, without its URL.
 func (b *unitBuilder) violation(v *corpus.Violation) search.Unit {
 	description, consequence := splitViolation(v.Text)
-	u := search.Unit{Kind: search.Violation, Label: plaintext.Shorten(description, labelBytes), Headings: b.headings(nil)}
+	label := plaintext.Shorten(description, labelBytes)
+	u := search.Unit{Kind: search.Violation, Label: label, Headings: b.headings(nil)}
 	u.Topic = b.topic(v.Principles)
 	u.Keywords = violationName(v.Text)
 	if v.ID != "" {
@@ -379,8 +401,10 @@ func (b *unitBuilder) text() {
 			continue
 		}
 		u := cmp.Or(rowOf[block], b.explainedEntry(block), b.selectedAt(block.Span.Start), unit(block.Section))
-		if !strings.HasSuffix(u.Excerpt, "…") && rowOf[block] == nil && block.Kind == parse.ParagraphBlock && !block.Header {
-			u.Excerpt = plaintext.Shorten(strings.TrimSpace(u.Excerpt+" "+b.s.named(block, references[block])), excerptBytes)
+		isProse := rowOf[block] == nil && block.Kind == parse.ParagraphBlock && !block.Header
+		if isProse && !strings.HasSuffix(u.Excerpt, "…") {
+			excerpt := strings.TrimSpace(u.Excerpt + " " + b.s.named(block, references[block]))
+			u.Excerpt = plaintext.Shorten(excerpt, excerptBytes)
 		}
 		texts[u] = append(texts[u], block.Prose.Text)
 		if rowOf[block] == nil && u != b.bySection[nil] {
