@@ -301,7 +301,8 @@ func (c *Corpus) selectorProblem(s *config.Selector, value string) *diag.Diagnos
 func (c *Corpus) checkSelector(s *config.Selector, documents []*Document, hasRules bool) {
 	before := len(c.selectionProblems)
 	for _, glob := range s.Included() {
-		if !slices.ContainsFunc(documents, func(d *Document) bool { return config.MatchDocument([]string{glob}, d.Path) }) {
+		matches := func(d *Document) bool { return config.MatchDocument([]string{glob}, d.Path) }
+		if !slices.ContainsFunc(documents, matches) {
 			c.selectorProblem(s, glob).Say("“%s” matches no document", glob).
 				Help("correct the glob; it can't select ignored or hidden files, or those in atelier's own format")
 		}

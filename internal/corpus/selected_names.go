@@ -30,7 +30,11 @@ var letterPrefix = regexp.MustCompile(`^\pL.*\d|^[A-Z][A-Z0-9]*-[A-Z]`)
 func (p *Principle) hasLetterPrefix() bool { return p.HasWrittenID && letterPrefix.MatchString(p.ID()) }
 
 func (c *Corpus) indexSelected() {
-	index := selectedIndex{byID: map[string][]*Principle{}, domains: map[string]*Domain{}, byPrefix: map[string]*Domain{}}
+	index := selectedIndex{
+		byID:     map[string][]*Principle{},
+		domains:  map[string]*Domain{},
+		byPrefix: map[string]*Domain{},
+	}
 	for _, d := range xslices.Filter(c.Domains, (*Domain).Selected) {
 		index.domains[strings.ToLower(d.Name)] = d
 		for _, p := range d.Principles {

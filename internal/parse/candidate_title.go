@@ -75,7 +75,8 @@ func (p *Prose) codeInTitle(title Range) []Range {
 		if code.Start < title.Start || code.End > title.End || text == "" {
 			continue
 		}
-		if before := plaintext.OneLine(p.withoutEmojiCodes(Range{title.Start, code.End})); strings.HasSuffix(before, text) {
+		before := plaintext.OneLine(p.withoutEmojiCodes(Range{title.Start, code.End}))
+		if strings.HasSuffix(before, text) {
 			spans = append(spans, Range{len(before) - len(text), len(before)})
 		}
 	}
@@ -144,7 +145,8 @@ func (p *Prose) withoutEmojiCodes(within Range) string {
 
 // readRowTitle reads the first two cells of a row. It also returns the cell in which the title ends.
 //
-// For example, "| 1.2 | Use TLS. It is fast. |" has the title "Use TLS", and "| Ports | Use 443 |" has "Ports: Use 443".
+// For example, "| 1.2 | Use TLS. It is fast. |" has the title "Use TLS",
+// and "| Ports | Use 443 |" has "Ports: Use 443".
 func readRowTitle(row *Row) (*Candidate, *Block) {
 	first := row.Cells[0]
 	c := readTitle(first, true)

@@ -72,7 +72,8 @@ func (s *Snapshot) propose(ctx context.Context, settings []byte, args []string) 
 	}
 	// The paths may not be documents yet.
 	edited := config.AddSelector(settings, probe)
-	if _, err := s.workspace.parseConfig(inputFile{content: edited}); err != nil || s.workspace.options.ConfigFile != "" {
+	_, err := s.workspace.parseConfig(inputFile{content: edited})
+	if err != nil || s.workspace.options.ConfigFile != "" {
 		return nil, fmt.Errorf("cannot edit %s; add an entry such as this one yourself:\n%s",
 			cmp.Or(s.workspace.options.ConfigFile, config.FileName), config.AddSelector(nil, probe))
 	}
@@ -128,7 +129,8 @@ func narrowGlobs(globs, paths []string) []string {
 	for _, glob := range globs {
 		matched := xslices.Filter(paths, func(name string) bool { return config.MatchDocument([]string{glob}, name) })
 		flat := strings.Replace(glob, "**/", "", 1)
-		if !slices.ContainsFunc(matched, func(name string) bool { return !config.MatchDocument([]string{flat}, name) }) {
+		isNested := func(name string) bool { return !config.MatchDocument([]string{flat}, name) }
+		if !slices.ContainsFunc(matched, isNested) {
 			glob = flat
 		}
 		if len(matched) > 0 && !slices.Contains(narrowed, glob) {

@@ -30,9 +30,11 @@ type comparison struct {
 func comparisons(atelier string) []comparison {
 	check := []string{atelier, "check", "-C", "content"}
 	build := []string{atelier, "build", "-C", "content", "--output", outputDir}
+	lychee := strings.Fields("lychee --offline --include-fragments --no-progress content")
+	rumdl := strings.Fields("rumdl check --no-cache --no-config --enable MD051,MD052,MD057 content")
 	return []comparison{
-		{"check", "lychee", check, strings.Fields("lychee --offline --include-fragments --no-progress content")},
-		{"check", "rumdl", check, strings.Fields("rumdl check --no-cache --no-config --enable MD051,MD052,MD057 content")},
+		{"check", "lychee", check, lychee},
+		{"check", "rumdl", check, rumdl},
 		{"build", "Hugo", build, []string{"hugo", "--destination", outputDir}},
 	}
 }

@@ -24,7 +24,8 @@ markup.highlight.noClasses = false
 markup.goldmark.renderHooks.link.useEmbedded = "always"
 `,
 	"layouts/single.html": `<!doctype html><title>{{.Path}}</title>{{.TableOfContents}}<main>{{.Content}}</main>`,
-	"layouts/list.html":   `<!doctype html><title>{{.Path}}</title>{{range .Pages}}<a href="{{.RelPermalink}}">{{.Path}}</a>{{end}}`,
+	"layouts/list.html": `<!doctype html><title>{{.Path}}</title>` +
+		`{{range .Pages}}<a href="{{.RelPermalink}}">{{.Path}}</a>{{end}}`,
 }
 
 // An input is a set of documents to measure.
@@ -116,14 +117,18 @@ func addLinks(docs map[string][]byte) (links int) {
 }
 
 func writeProject(dir string, docs map[string][]byte) error {
-	return errors.Join(os.CopyFS(dir, corpustest.FS(hugoSite)), os.CopyFS(filepath.Join(dir, "content"), corpustest.FS(docs)))
+	return errors.Join(
+		os.CopyFS(dir, corpustest.FS(hugoSite)),
+		os.CopyFS(filepath.Join(dir, "content"), corpustest.FS(docs)),
+	)
 }
 
 // verifyCheckers returns an error unless each command reports a missing file and a missing anchor.
 // A checker that skips one of them would have less work.
 func verifyCheckers(dir string, commands [][]string) error {
 	path := filepath.Join(dir, "content", "domains", "d000", "broken.md")
-	if err := os.WriteFile(path, []byte("# Broken\n\n[One](lost-file.md)\n\n[Two](topic-0.md#lost-anchor)\n"), 0o644); err != nil {
+	const text = "# Broken\n\n[One](lost-file.md)\n\n[Two](topic-0.md#lost-anchor)\n"
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
 		return err
 	}
 	for _, args := range commands {

@@ -140,7 +140,8 @@ func sarif(w io.Writer, f *Findings, o Options) error {
 		slices.SortStableFunc(results, func(a, b sarifResult) int { return sarifRank(a) - sarifRank(b) })
 		run["results"] = results[:maxSARIFResults]
 		notification := object{"level": "warning", "message": sarifText{warning}}
-		run["invocations"] = []object{{"executionSuccessful": true, "toolExecutionNotifications": []object{notification}}}
+		invocation := object{"executionSuccessful": true, "toolExecutionNotifications": []object{notification}}
+		run["invocations"] = []object{invocation}
 	}
 	return jsonio.Write(w, struct {
 		Schema  string   `json:"$schema"`

@@ -18,7 +18,8 @@ func IsCorpusRoot(fsys fs.FS) bool {
 	}
 	for _, glob := range cfg.Collections {
 		for _, below := range []string{"*", "*/*"} {
-			if found, _ := fs.Glob(fsys, path.Join(CollectionRoot(glob), below, config.PrinciplesFile)); len(found) > 0 {
+			pattern := path.Join(CollectionRoot(glob), below, config.PrinciplesFile)
+			if found, _ := fs.Glob(fsys, pattern); len(found) > 0 {
 				return true
 			}
 		}
