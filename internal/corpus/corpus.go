@@ -71,6 +71,7 @@ type nameIndex struct {
 	domainPath map[string]*Domain
 	named      map[string]string    // name -> folder, for domains that are only referenced
 	sameName   map[string][]*Domain // by name, and by the last part of the name
+	called     domainNames
 	selected   selectedIndex
 	antiByID   map[string]*AntiPattern
 	antiByName map[string]string // anti-pattern ids by the part after the domain

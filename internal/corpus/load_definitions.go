@@ -66,6 +66,7 @@ func (c *Corpus) resolveReferences(ctx context.Context) error {
 // defineNames reads everything that documents can refer to: the manifest, the registers, the principles, and
 // the names of domains. The kinds and domains of the documents must be known.
 func (c *Corpus) defineNames() {
+	c.indexDomainNames()
 	for _, d := range c.Documents {
 		if d.Published() && d.hidden != Unlisted { // the site would show the rows of a register
 			d.readTables()

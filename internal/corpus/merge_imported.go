@@ -144,6 +144,7 @@ func (c *Corpus) union(imported *Corpus) *Corpus {
 	for _, a := range c.AntiPatterns {
 		a.Domain = cmp.Or(a.Domain, u.domainName[u.SlugDomain(a.ID)])
 	}
+	u.indexDomainNames()
 	u.indexSelected()
 	for _, manifest := range []*Document{c.ManifestDocument(), imported.ManifestDocument()} {
 		if manifest != nil {
@@ -153,7 +154,7 @@ func (c *Corpus) union(imported *Corpus) *Corpus {
 	return u
 }
 
-// mergedNames returns the names of a union, without its selected rules and former names, which need the whole corpus.
+// mergedNames returns the names of a union, without the indexes that need the whole corpus.
 func mergedNames(imported, local nameIndex) nameIndex {
 	names := nameIndex{
 		domainName: merged(imported.domainName, local.domainName),

@@ -1,0 +1,57 @@
+package corpus
+
+import (
+	"strings"
+
+	"atelier/internal/base/lockfile"
+)
+
+// domainNames finds a domain by what people call it. The keys come from [nameKey].
+type domainNames struct {
+	// byFolder has names and paths. In both maps, a nil value means that several domains have the key.
+	byFolder, byTitle map[string]*Domain
+	// longest is the length of the longest name or title, in bytes. Paths don't count.
+	longest int
+}
+
+// nameKey spells a name like a folder: "machine-learning" for "Machine Learning".
+func nameKey(name string) string { return strings.ReplaceAll(strings.ToLower(name), " ", "-") }
+
+// indexDomainNames lets [Corpus.DomainCalled] find the domains.
+func (c *Corpus) indexDomainNames() {
+	names := domainNames{byFolder: map[string]*Domain{}, byTitle: map[string]*Domain{}}
+	add := func(index map[string]*Domain, name string, d *Domain) {
+		key := nameKey(name)
+		if other, isTaken := index[key]; isTaken && other != d {
+			d = nil
+		}
+		index[key] = d
+	}
+	for _, d := range c.Domains {
+		for _, name := range []string{d.Name, d.Short} {
+			add(names.byFolder, name, c.domainName[name])
+		}
+		add(names.byFolder, d.Path, d)
+		if original := lockfile.SourcePath(d.Path); c.domainPath[original] == nil {
+			add(names.byFolder, original, d)
+		}
+		names.longest = max(names.longest, len(d.Name))
+		if !d.Selected() {
+			add(names.byTitle, d.Title(), d)
+			names.longest = max(names.longest, len(d.Title()))
+		}
+	}
+	c.called = names
+}
+
+// DomainCalled returns the domain that a whole text names by its folder, its path, or its title, in any case. For
+// example, "errors", "domains/errors/", and "Error Handling" can all name one domain. A folder takes precedence over
+// a title. The result is nil if the text names no domain, or several.
+func (c *Corpus) DomainCalled(text string) *Domain {
+	key := nameKey(strings.TrimSpace(text))
+	folder := strings.TrimSuffix(strings.TrimPrefix(key, "./"), "/")
+	if d := c.called.byFolder[folder]; d != nil {
+		return d
+	}
+	return c.called.byTitle[key]
+}
