@@ -138,6 +138,9 @@ type Principle struct {
 	// Document is the document that defines it.
 	Document *Document
 	*parse.Definition
+	// Introduction is the text before the list or table of a selected rule, such as "Never do this:". It can reverse
+	// the meaning of the title, as the [Principle.Caption] can, so show both with the title. It may be the zero value.
+	Introduction parse.Lead
 	// Trace is its row in the trace table, or nil.
 	Trace *Trace
 	// InProse lists the core principles that its text says it derives from.

@@ -243,6 +243,7 @@ func (s *selection) withoutRepeats(d *Document, rules []selectedRule) []selected
 
 func (d *Document) addSelected(rule selectedRule) {
 	p := &Principle{Domain: rule.domain, Document: d, Definition: &rule.Definition, HasWrittenID: rule.HasID}
+	p.Introduction = rule.Introduction
 	p.Domain.Principles = append(p.Domain.Principles, p)
 	p.Number = len(p.Domain.Principles)
 	d.Selected = append(d.Selected, p)
@@ -380,11 +381,19 @@ func (d *Domain) IsOneDocument() bool {
 	return len(d.Documents) == 1 && isNamed
 }
 
-// Caption returns the heading that encloses a selected rule, or "". The title of the document doesn't count if it is
-// also the title of the domain.
+// Caption returns the headings that enclose a selected rule, as in "Mistakes › Threads", or "". The title of the
+// document doesn't count if it is also the title of the domain.
 func (p *Principle) Caption() string {
-	if !p.Domain.Selected() || p.Section.Parent == nil || p.Section.Parent.Title == p.Domain.Title() {
+	const maxLength = 200 // bytes per heading, because many rules may repeat it
+	if !p.Domain.Selected() {
 		return ""
 	}
-	return p.Section.Parent.Title
+	var headings []string
+	for s := p.Section.Parent; s != nil; s = s.Parent {
+		if s.Title != "" && (s.Parent != nil || s.Title != p.Domain.Title()) {
+			headings = append(headings, plaintext.Shorten(s.Title, maxLength))
+		}
+	}
+	slices.Reverse(headings)
+	return strings.Join(headings, " › ")
 }

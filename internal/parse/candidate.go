@@ -27,6 +27,8 @@ type Candidate struct {
 	HasID bool
 	// HasRequirement and StartsBold describe its heading, its first paragraph, or its first two cells.
 	HasRequirement, StartsBold bool
+	// Introduction is the paragraph before the list of an item or the table of a row. It may be the zero value.
+	Introduction Lead
 }
 
 // Has reports whether the candidate passes a filter: "id", "must", "bold", or "".
@@ -154,9 +156,12 @@ func fileNumber(name string) string {
 }
 
 func (r *candidateReader) items() {
+	introductions := r.introductions()
 	for _, item := range r.Items {
 		if item.Depth == 1 && item.Block != nil {
-			r.addText(readTitle(item.Block, true), item.Block, item.Start, r.itemEnd(item))
+			c := readTitle(item.Block, true)
+			c.Introduction = introductions.at(item.Start)
+			r.addText(c, item.Block, item.Start, r.itemEnd(item))
 		}
 	}
 }
@@ -194,12 +199,14 @@ func (r *candidateReader) paragraphs() {
 
 // rows reads the rows of all tables except those of violations.
 func (r *candidateReader) rows() {
+	introductions := r.introductions()
 	for _, t := range r.Tables {
 		if t.Name(0) == "violation" {
 			continue
 		}
 		for _, row := range t.Rows {
 			c, block := readRowTitle(row)
+			c.Introduction = introductions.at(row.Span.Start)
 			r.addText(c, block, row.Span.Start, row.Span.End)
 		}
 	}

@@ -37,12 +37,42 @@ type Domain struct {
 	Other Mistakes
 }
 
+// A Group is a run of principles with the same caption and introduction.
+type Group struct {
+	// Heading is the caption. If that is empty, but the previous group's isn't, it is the title of the domain. It is ""
+	// if the heading above still applies.
+	Heading string
+	// Introduction is the text to show between the heading and the principles. It may be the zero value.
+	Introduction parse.Lead
+	Principles   []*Principle
+}
+
+// Groups splits the principles of the domain, so that each one follows the heading and the text that introduce it.
+func (d *Domain) Groups() []Group {
+	var groups []Group
+	previous := &Principle{Principle: &corpus.Principle{}}
+	for _, p := range d.Principles {
+		sameIntroduction := p.Introduction.Text == previous.Introduction.Text
+		// Without a new heading, the previous introduction would seem to cover this principle too.
+		endsIntroduction := !sameIntroduction && p.Introduction.Text == ""
+		if p.Caption != previous.Caption || endsIntroduction {
+			groups = append(groups, Group{Heading: cmp.Or(p.Caption, d.Title), Introduction: p.Introduction})
+		} else if groups == nil || !sameIntroduction {
+			groups = append(groups, Group{Introduction: p.Introduction})
+		}
+		last := &groups[len(groups)-1]
+		last.Principles = append(last.Principles, p)
+		previous = p
+	}
+	return groups
+}
+
 // A Principle is one checkbox of a checklist.
 type Principle struct {
 	*corpus.Principle
 	// Citation is the name to use in a review: "api P4" or "SEC-001". No other principle has it.
 	Citation string
-	// Caption is the heading that a selected rule is under, unless that is the document's title. Otherwise, it is "".
+	// Caption is the result of [corpus.Principle.Caption]. Every format shows it, and the principle's Introduction.
 	Caption string
 	Lead    parse.Lead
 	Mistakes
@@ -251,11 +281,7 @@ func (s *RuleSet) distribute(violations []*Violation, domains []*Domain, chosen 
 
 // checkbox returns a principle without its violations and waivers.
 func (s *RuleSet) checkbox(p *corpus.Principle) *Principle {
-	out := &Principle{Principle: p, Citation: s.cite(p), Lead: p.Lead()}
-	if parent := p.Section.Parent; p.Domain.Selected() && parent != nil && parent.Level > 1 {
-		out.Caption = parent.Title
-	}
-	return out
+	return &Principle{Principle: p, Citation: s.cite(p), Caption: p.Caption(), Lead: p.Lead()}
 }
 
 // cite returns the name of a principle, with the whole name of its domain if that is needed to tell it apart.

@@ -51,18 +51,21 @@ func Render(c *corpus.Corpus, name string) (text string, ok bool) {
 	b.WriteString("\n\n" + introduction)
 	for _, d := range NewRuleSet(c).All().Domains {
 		if len(d.Principles) > 0 {
-			fmt.Fprintf(&b, "\n## %s\n\n", m.text(d.Title))
+			fmt.Fprintf(&b, "\n## %s\n", m.text(d.Title))
 		}
-		for _, p := range d.Principles {
-			label := p.label()
-			if name == AgentChecklist {
-				label = p.Citation
+		for _, g := range d.Groups() {
+			b.WriteString("\n" + m.groupStart(g, "###"))
+			for _, p := range g.Principles {
+				label := p.label()
+				if name == AgentChecklist {
+					label = p.Citation
+				}
+				b.WriteString(marker + m.summary(p, m.link(label, link(p.Principle))))
+				if p.Lead.Continuation.Len() > 0 {
+					b.WriteString(" …")
+				}
+				b.WriteByte('\n')
 			}
-			b.WriteString(marker + m.summary(p, m.link(label, link(p.Principle))))
-			if p.Lead.Continuation.Len() > 0 {
-				b.WriteString(" …")
-			}
-			b.WriteByte('\n')
 		}
 	}
 	return b.String() + "\n", true

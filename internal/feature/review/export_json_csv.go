@@ -27,14 +27,16 @@ type (
 		Exceptions []jsonException `json:"exceptions,omitempty"`
 	}
 	jsonPrinciple struct {
-		ID         string          `json:"id"`
-		Title      string          `json:"title"`
-		Lead       string          `json:"lead"`
-		Text       string          `json:"text"`
-		Source     string          `json:"source"`
-		Link       string          `json:"link"`
-		Exceptions []jsonException `json:"exceptions"`
-		Violations []jsonViolation `json:"violations"`
+		ID           string          `json:"id"`
+		Heading      string          `json:"heading,omitempty"`
+		Introduction string          `json:"introduction,omitempty"`
+		Title        string          `json:"title"`
+		Lead         string          `json:"lead"`
+		Text         string          `json:"text"`
+		Source       string          `json:"source"`
+		Link         string          `json:"link"`
+		Exceptions   []jsonException `json:"exceptions"`
+		Violations   []jsonViolation `json:"violations"`
 	}
 	jsonException struct {
 		Violation string   `json:"violation,omitempty"`
@@ -72,14 +74,16 @@ func (e Export) jsonDomain(d *Domain) jsonDomain {
 
 func (e Export) jsonPrinciple(p *Principle) jsonPrinciple {
 	return jsonPrinciple{
-		ID:         principleID(p.Principle),
-		Title:      p.Title,
-		Lead:       p.Lead.Text,
-		Text:       p.Markdown(),
-		Source:     principleSource(p.Principle),
-		Link:       e.Link(p.Principle),
-		Exceptions: xslices.Map(p.Waivers, newJSONException),
-		Violations: xslices.Map(p.Violations, newJSONViolation),
+		ID:           principleID(p.Principle),
+		Heading:      p.Caption,
+		Introduction: p.Introduction.Text,
+		Title:        p.Title,
+		Lead:         p.Lead.Text,
+		Text:         p.Markdown(),
+		Source:       principleSource(p.Principle),
+		Link:         e.Link(p.Principle),
+		Exceptions:   xslices.Map(p.Waivers, newJSONException),
+		Violations:   xslices.Map(p.Violations, newJSONViolation),
 	}
 }
 
@@ -105,7 +109,9 @@ func newJSONViolation(v *Violation) jsonViolation {
 
 // writeCSV writes a row for each violation, and one for each principle without any.
 func (e Export) writeCSV(w io.Writer) error {
-	rows := [][]string{{"domain", "principle", "title", "lead", "link", "id", "violation", "source", "exceptions"}}
+	rows := [][]string{
+		{"domain", "principle", "title", "lead", "link", "id", "violation", "source", "exceptions", "context"},
+	}
 	for _, d := range e.Domains {
 		for _, p := range d.Principles {
 			// Each violation repeats these cells, so their length is limited.
@@ -113,22 +119,31 @@ func (e Export) writeCSV(w io.Writer) error {
 			lead := plaintext.Shorten(p.Lead.Text, 1000)
 			start := []string{d.Key, principleID(p.Principle), title, lead, e.Link(p.Principle)}
 			if len(p.Violations) == 0 {
-				rows = append(rows, append(start, "", "", principleSource(p.Principle), p.exceptionCell(nil)))
+				source := principleSource(p.Principle)
+				rows = append(rows, append(start, "", "", source, p.exceptionCell(nil), p.context()))
 			}
-			rows = append(rows, p.csvRows(start)...)
+			rows = append(rows, p.csvRows(start, p.context())...)
 		}
-		rows = append(rows, d.Other.csvRows([]string{d.Key, "", "", "", ""})...)
+		rows = append(rows, d.Other.csvRows([]string{d.Key, "", "", "", ""}, "")...)
 	}
 	out := csv.NewWriter(w)
 	out.UseCRLF = true // RFC 4180
 	return out.WriteAll(xslices.Map(rows, func(row []string) []string { return xslices.Map(row, escapeFormula) }))
 }
 
+// context returns the caption and the introduction of a principle on one line, or "".
+func (p *Principle) context() string {
+	if p.Caption == "" || p.Introduction.Text == "" {
+		return p.Caption + p.Introduction.Text
+	}
+	return p.Caption + " › " + p.Introduction.Text
+}
+
 // csvRows returns a row for each violation, which starts with the cells of the principle.
-func (m Mistakes) csvRows(start []string) [][]string {
+func (m Mistakes) csvRows(start []string, context string) [][]string {
 	return xslices.Map(m.Violations, func(v *Violation) []string {
 		sources := strings.Join(xslices.Map(v.Rows, (*Row).source), " ")
-		return append(start[:len(start):len(start)], v.ID, v.Text, sources, m.exceptionCell(v))
+		return append(start[:len(start):len(start)], v.ID, v.Text, sources, m.exceptionCell(v), context)
 	})
 }
 

@@ -1,7 +1,6 @@
 package review
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"sort"
@@ -44,16 +43,17 @@ func (p *Principle) label() string {
 	return p.Citation
 }
 
-// caption returns the heading to put before a principle of a domain, or "" if it is still the same.
-func (m markup) caption(d *Domain, index int) string {
-	caption := d.Principles[index].Caption
-	switch {
-	case index == 0:
-		return m.text(caption)
-	case caption == d.Principles[index-1].Caption:
-		return ""
+// groupStart returns the heading and the introduction of a group, each with a blank line after it. It is "" if the
+// group has neither. The marks, such as "###", start the heading.
+func (m markup) groupStart(g Group, marks string) string {
+	text := ""
+	if g.Heading != "" {
+		text = marks + " " + m.text(g.Heading) + "\n\n"
 	}
-	return m.text(cmp.Or(caption, d.Title))
+	if g.Introduction.Text != "" {
+		text += m.item(g.Introduction.Text, g.Introduction.Code...) + "\n\n"
+	}
+	return text
 }
 
 // continuation returns the lines of the list or code that a lead introduces. The list is quoted, so that it
@@ -96,10 +96,10 @@ func (m markup) waiver(w Waiver) string {
 	return sentence + ": " + m.text(w.Reason)
 }
 
-// split returns the domains to show, and the general ones if they are too long for that.
+// split returns the domains to show, and the general ones if they would bury the others.
 func (l *Checklist) split() (shown []*Domain, folded *Checklist) {
 	first := slices.IndexFunc(l.Domains, func(d *Domain) bool { return d.General })
-	if first >= 0 {
+	if first > 0 {
 		general := &Checklist{Domains: l.Domains[first:]}
 		if len(general.Principles()) > maxUnfolded {
 			return l.Domains[:first], general
@@ -137,7 +137,7 @@ func (e Export) forTerminal() string {
 		w.domain(d)
 	}
 	if folded != nil {
-		w.titles(folded)
+		w.folded(folded)
 	}
 	return w.String()
 }
@@ -157,13 +157,19 @@ func (w *terminalWriter) line(marker, text string) { w.WriteString(wrap(marker, 
 func (w *terminalWriter) domain(d *Domain) {
 	fmt.Fprintf(w, "\n## %s\n", w.text(d.Title))
 	var definitions []string
-	for i, p := range d.Principles {
-		if caption := w.caption(d, i); caption != "" {
-			fmt.Fprintf(w, "\n### %s\n", caption)
+	for _, g := range d.Groups() {
+		if g.Heading != "" {
+			fmt.Fprintf(w, "\n### %s\n", w.text(g.Heading))
 		}
-		link, definition := w.reference(p)
-		definitions = append(definitions, definition)
-		w.principle(p, link)
+		if g.Introduction.Text != "" {
+			w.WriteByte('\n')
+			w.line("", w.item(g.Introduction.Text, g.Introduction.Code...))
+		}
+		for _, p := range g.Principles {
+			link, definition := w.reference(p)
+			definitions = append(definitions, definition)
+			w.principle(p, link)
+		}
 	}
 	if len(d.Other.Violations) > 0 {
 		w.WriteString("\n- Other mistakes:\n")
@@ -213,11 +219,23 @@ func (w *terminalWriter) mistakes(list Mistakes) {
 	}
 }
 
-// titles lists only the titles of the general domains, because a terminal can't fold.
-func (w *terminalWriter) titles(general *Checklist) {
+// folded lists only the titles of the general domains, because a terminal can't fold. Selected rules keep their
+// checkboxes, because such a title may mean the opposite without its heading.
+func (w *terminalWriter) folded(general *Checklist) {
+	var short []*Domain
+	for _, d := range general.Domains {
+		if d.Selected() {
+			w.domain(d)
+		} else {
+			short = append(short, d)
+		}
+	}
+	if short == nil {
+		return
+	}
 	w.WriteString("\n## For all code\n\n")
 	w.line("", "These domains apply to every source file. To read one, run `atelier review export --domain NAME`.")
-	for _, d := range general.Domains {
+	for _, d := range short {
 		titles := xslices.Map(d.Principles, func(p *Principle) string { return w.text(p.Title, p.TitleCode...) })
 		w.WriteByte('\n')
 		w.line("- ", "**"+w.text(d.Key)+"**: "+strings.Join(titles, "; "))

@@ -104,11 +104,17 @@ func (w *pullRequestWriter) domains(domains []*Domain) {
 			return
 		}
 		fmt.Fprintf(w, "\n### %s\n\n", w.text(d.Title))
-		for i, p := range d.Principles[:min(len(d.Principles), w.room.principles)] {
-			if caption := w.caption(d, i); caption != "" {
-				fmt.Fprintf(w, "\n#### %s\n\n", caption)
+		for i, g := range d.Groups() {
+			if w.room.principles == 0 {
+				break
 			}
-			w.principle(*p)
+			if i > 0 {
+				w.WriteByte('\n')
+			}
+			w.WriteString(w.groupStart(g, "####"))
+			for _, p := range g.Principles[:min(len(g.Principles), w.room.principles)] {
+				w.principle(*p)
+			}
 		}
 		if len(d.Other.Violations) > 0 && w.room.violations > 0 {
 			w.WriteString("- Other mistakes:\n")
