@@ -24,6 +24,8 @@ type Document struct {
 
 	// Selected are the rules that the setting "principles" selects in it, sorted by offset.
 	Selected []*Principle
+	// LeftOut are the rules that the setting would select if the document were in force. See [Document.Status].
+	LeftOut []*parse.Candidate
 
 	// SchemaTables match a schema. NearTables might, if their first column had the right name.
 	SchemaTables, NearTables []*Table

@@ -52,6 +52,17 @@ func (d *Document) Visibility() Visibility {
 	return Listed
 }
 
+// Status returns the status that the document states. A draft of the site has the stage "draft".
+//
+// The setting "principles" selects no rules in a document that isn't in force, so no domain has such a document.
+func (d *Document) Status() parse.Status {
+	status := d.WrittenStatus()
+	if status.InForce() && d.Visibility() == Draft {
+		return parse.Status{Text: "Draft", Stage: "draft"}
+	}
+	return status
+}
+
 // Hiding connects the documents again for a site. hidden returns [Draft] or [Unlisted] for the documents to hide, and
 // changes replace the text of some others. The result shares only syntax and files with c.
 //

@@ -71,10 +71,15 @@ func (c *Corpus) selectPrinciples() {
 		documents := xslices.Filter(c.Documents, func(d *Document) bool {
 			return d.Selectable() && selector.Matches(d.Path)
 		})
-		before := len(matches)
+		hasRules := false
 		for _, d := range documents {
 			rules := Select(d.Document, selector)
 			if len(rules) == 0 {
+				continue
+			}
+			hasRules = true
+			if !d.Status().InForce() {
+				d.LeftOut = append(d.LeftOut, rules...)
 				continue
 			}
 			place := domainPlace(selector, d.Path)
@@ -85,7 +90,7 @@ func (c *Corpus) selectPrinciples() {
 				lastPlace[name] = place
 			}
 		}
-		c.checkSelector(selector, documents, len(matches) > before)
+		c.checkSelector(selector, documents, hasRules)
 	}
 	s := newSelection(c)
 	for _, m := range matches {
@@ -130,7 +135,8 @@ func describesFolder(file string) bool {
 	return slices.Contains([]string{"readme", "index", "_index"}, strings.ToLower(name))
 }
 
-// Select returns the rules that a selector finds in a document. It ignores the selector's files.
+// Select returns the rules that a selector finds in a document. It ignores the selector's files, and the status of the
+// document.
 func Select(d *parse.Document, s *config.Selector) []*parse.Candidate {
 	under := sectionsNamed(d, s.Under)
 	skipped := sectionsNamed(d, s.Skip)

@@ -20,6 +20,8 @@ type selectedIndex struct {
 	byID     map[string][]*Principle
 	domains  map[string]*Domain
 	byPrefix map[string]*Domain // "SEC" for SEC-001
+	// leftOut has the documents that aren't in force, by the ids of their rules.
+	leftOut map[string]*Document
 	// hasWrittenIDs means that prose can cite a rule.
 	hasWrittenIDs bool
 }
@@ -34,6 +36,12 @@ func (c *Corpus) indexSelected() {
 		byID:     map[string][]*Principle{},
 		domains:  map[string]*Domain{},
 		byPrefix: map[string]*Domain{},
+		leftOut:  map[string]*Document{},
+	}
+	for _, d := range c.Documents {
+		for _, rule := range d.LeftOut {
+			index.leftOut[strings.ToLower(rule.ID)] = d
+		}
 	}
 	for _, d := range xslices.Filter(c.Domains, (*Domain).Selected) {
 		index.domains[strings.ToLower(d.Name)] = d
@@ -88,6 +96,9 @@ func (c *Corpus) lookupSelected(name string) (LookupResult, error) {
 // missingSelectedError returns an error if an unknown name has the domain or the prefix of selected rules, or else nil.
 func (c *Corpus) missingSelectedError(name string) error {
 	d, id, _ := c.splitSelected(name)
+	if leftOut := c.selected.leftOut[strings.ToLower(id)]; leftOut != nil && (d == nil || d.Selected()) {
+		return fmt.Errorf("%s isn't in force, because %s has the status %s", id, leftOut.Path, leftOut.Status().Stage)
+	}
 	if m := parse.ID(strings.ToUpper(id)); d == nil && m != nil {
 		d = c.selected.byPrefix[m.Prefix]
 	}
@@ -199,8 +210,10 @@ func (r *resolver) addSelectedCitation(b *parse.Block, start, end int, p *Princi
 }
 
 // missingSelected resolves an id such as SEC-099, which has the prefix of a domain's rules but isn't one of them.
+// The id of a rule that isn't in force is ordinary text, as in "supersedes ADR-003".
 func (r *resolver) missingSelected(m *parse.Mention, d *Domain) *Reference {
-	if m.RangeEnd > 0 || r.notCitation(m) || len(r.c.selected.byID[strings.ToLower(m.Text)]) > 0 {
+	id := strings.ToLower(m.Text)
+	if m.RangeEnd > 0 || r.notCitation(m) || len(r.c.selected.byID[id]) > 0 || r.c.selected.leftOut[id] != nil {
 		return nil
 	}
 	return &Reference{

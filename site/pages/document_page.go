@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -24,6 +25,8 @@ type documentPage struct {
 	// ID and CustomID are the anchors of the title. Heading is empty if the text has a title in raw HTML.
 	ID, CustomID string
 	Heading      template.HTML
+	// Status is the status of a document whose rules aren't in force, or "".
+	Status string
 	// These are the primary principles, the other principles, and the cross-links of the derivation header.
 	Applies, Also, See []row
 	// Overview is nil, except on the first page of a domain.
@@ -48,6 +51,9 @@ func (s *builder) document(d *corpus.Document) view {
 	v := &documentPage{frame: s.frame(url, "document", s.nameOf(d), s.sectionOfSite(d))}
 	v.Kind = string(d.Kind)
 	v.Heading = s.headingOf(d, url)
+	if len(d.LeftOut) > 0 {
+		v.Status = plaintext.Shorten(d.Status().Text, 200)
+	}
 	v.Contents = s.contents(d)
 	switch {
 	case d.InFormatDomain():

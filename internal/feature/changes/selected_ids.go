@@ -12,7 +12,15 @@ import (
 func matchSelected(before, after *corpus.Corpus) *match[corpus.Principle] {
 	const sameIDBonus = 0.35
 	text := func(p *corpus.Principle) string { return p.Title + " " + p.Document.StatementText(p.Definition) }
-	return newMatch(selectedRules(before), selectedRules(after)).
+	var staying, suspended []*corpus.Principle
+	for _, p := range selectedRules(before) {
+		if d := after.Document(p.Document.Path); d != nil && len(d.LeftOut) > 0 {
+			suspended = append(suspended, p) // however much its successor resembles it
+		} else {
+			staying = append(staying, p)
+		}
+	}
+	m := newMatch(staying, selectedRules(after)).
 		by(func(p *corpus.Principle) string { return qualifiedID(p) + " " + text(p) }).
 		by(text).
 		by(func(p *corpus.Principle) string { return qualifiedID(p) + " " + p.Title }).
@@ -22,6 +30,8 @@ func matchSelected(before, after *corpus.Corpus) *match[corpus.Principle] {
 			}
 			return similar
 		})
+	m.removed = append(m.removed, suspended...)
+	return m
 }
 
 func selectedRules(c *corpus.Corpus) []*corpus.Principle {
