@@ -177,7 +177,7 @@ func (e *edited) edit() string {
 			return "---\nkey: [\n---\n" + s
 		})
 	case 11, 18, 19:
-		texts := []string{"site:\n  title: Kept " + mark + "\n", "site: [\n", "ignore:\n  - domains/d001/*.md\n", "severity:\n  link/dangling: warning\n", "collections:\n  - domains/**/*.md\n  - none-*/**/*.md\n"}
+		texts := []string{"site:\n  title: Kept " + mark + "\n", "site: [\n", "exclude:\n  - domains/d001/*.md\n", "severity:\n  link/dangling: warning\n", "collections:\n  - domains/**/*.md\n  - none-*/**/*.md\n"}
 		e.write("atelier.yaml", texts[e.random.IntN(len(texts))])
 		return "config " + string(e.fsys["atelier.yaml"].Data)
 	case 12:

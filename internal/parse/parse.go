@@ -47,7 +47,7 @@ func Unreadable(path, message, hint string) *Document {
 func TooLarge(path string, size int64) *Document {
 	return Unreadable(path,
 		fmt.Sprintf("the file was skipped because its size (%d bytes) exceeds the %d MiB limit", size, MaxFileSize>>20),
-		"split it, or ignore it in atelier.yaml")
+		"split it, or exclude it in atelier.yaml")
 }
 
 func newDocument(file *source.File) *Document {

@@ -39,8 +39,8 @@ type Config struct {
 	Manifest, Roadmap, Phase string
 	// Matrix and Review are the folders of generated blocks.
 	Matrix, Review string
-	// Ignore are globs of files that are not read at all.
-	Ignore []string
+	// Exclude has the globs of the files that aren't read at all.
+	Exclude []string
 	// GitIgnored are the files and folders that git ignores. They come from git
 	// and not from the configuration file, and are not read either.
 	GitIgnored map[string]bool
@@ -208,7 +208,7 @@ func (c *Config) UsePlain(files, corpora, sites []string) {
 	c.Roadmap = ""
 	c.Phase = "" // files of these names mean something else
 	for _, folder := range slices.Concat(corpora, sites) {
-		c.Ignore = append(c.Ignore, literal.Replace(folder)+"/**")
+		c.Exclude = append(c.Exclude, literal.Replace(folder)+"/**")
 	}
 	c.listFiles(files)
 }
@@ -282,7 +282,7 @@ func (c *Config) SeverityOf(rule string) (diag.Severity, bool) {
 
 // Excluded reports whether a path is neither read nor published: it or a folder
 // above it is ignored by the configuration or by git.
-func (c *Config) Excluded(name string) bool { return Match(c.Ignore, name) || c.GitIgnores(name) }
+func (c *Config) Excluded(name string) bool { return Match(c.Exclude, name) || c.GitIgnores(name) }
 
 // GitIgnores reports whether git ignores a path or a folder above it.
 func (c *Config) GitIgnores(name string) bool { return hasPathOrFolder(c.GitIgnored, name) }
@@ -403,7 +403,7 @@ type Value struct {
 // Values returns the effective values, in the order of the documentation.
 func (c *Config) Values() []Value {
 	values := []Value{
-		{"collections", list(c.Collections), ""}, {"pages", list(c.Pages), ""}, {"ignore", list(c.Ignore), ""},
+		{"collections", list(c.Collections), ""}, {"pages", list(c.Pages), ""}, {"exclude", list(c.Exclude), ""},
 		{"manifest", c.Manifest, ""}, {"roadmap", c.Roadmap, ""}, {"phase", c.Phase, ""},
 		{"matrix", c.Matrix, ""}, {"review", c.Review, ""},
 		{"notCitations", list(c.NotCitations), ""}, {"links", string(cmp.Or(c.Links, LinksAsFiles)), ""},

@@ -90,7 +90,7 @@ func TestErrorLocations(t *testing.T) {
 		"severity:\n  lnk: off\n":                "x.yaml:2:3: unknown rule",
 		"severity: off\n":                        "x.yaml:1:11: severity must contain",
 		"collections: [\"[\"]\n":                 "x.yaml:1:15: \"[\" isn't a valid glob",
-		"ignore: /abs\n":                         "x.yaml:1:9: \"/abs\": globs must be relative",
+		"exclude: /abs\n":                        "x.yaml:1:10: \"/abs\": globs must be relative",
 		"manifest: ../up.md\n":                   "x.yaml:1:11: manifest must be a path inside",
 		"import:\n  origin: x\n":                 "x.yaml:2:3: unknown key \"origin\" in import; use domains or from",
 		"site:\n  footer: Ask: me\n":             "x.yaml:2:11: mapping value is not allowed in this context; put a text with a colon in quotes",
@@ -223,7 +223,7 @@ func TestSchema(t *testing.T) {
 			text.WriteString("severity: {link: off}\n")
 		case "site":
 			text.WriteString("site: {title: a, baseURL: \"https://b.example\", repository: \"https://c.example\", synonyms: {d: e, f: [g, h]}}\n")
-		case "collections", "ignore", "notCitations", "pages":
+		case "collections", "exclude", "notCitations", "pages":
 			text.WriteString(k.name + ": [a]\n")
 		case "maxMegabytes":
 			text.WriteString("maxMegabytes: 1\n")

@@ -28,10 +28,10 @@ func TestCostlyGlobs(t *testing.T) {
 		"**/" + strings.Repeat("a/", 200) + "b", "**/" + strings.Repeat("*/", 29) + "b", strings.Repeat("**/a*/", 15) + "b", "**/" + strings.Repeat("*a", 240) + "b",
 		strings.Repeat("*{a,a}", 6) + "b", strings.Repeat("{**/,*}", 6) + "b", strings.Repeat("**", 250),
 	} {
-		text := fmt.Sprintf("ignore: [%q]\n", glob)
+		text := fmt.Sprintf("exclude: [%q]\n", glob)
 		c, err := Parse("x.yaml", []byte(text), known)
 		if err != nil {
-			if !strings.HasPrefix(err.Error(), "x.yaml:1:10: ") {
+			if !strings.HasPrefix(err.Error(), "x.yaml:1:11: ") {
 				t.Errorf("the fault has no place: %v", err)
 			}
 			continue

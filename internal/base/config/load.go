@@ -113,7 +113,7 @@ type key struct {
 var keys = []key{
 	{"collections", func(r *reader, n ast.Node) { r.globs(n, "collections", &r.config.Collections) }},
 	{"exceptions", func(r *reader, n ast.Node) { r.each(n, r.exception) }},
-	{"ignore", func(r *reader, n ast.Node) { r.globs(n, "ignore", &r.config.Ignore) }},
+	{"exclude", func(r *reader, n ast.Node) { r.globs(n, "exclude", &r.config.Exclude) }},
 	{"ignores", (*reader).ignores},
 	{"import", (*reader).importSetting},
 	{"links", (*reader).linkMode},

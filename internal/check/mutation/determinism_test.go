@@ -66,7 +66,7 @@ var volatile = regexp.MustCompile(`\b20\d\d-\d\d|\d\d:\d\d\b`)
 func written(t *testing.T, loader *corpus.Loader, fsys fs.FS) []byte {
 	t.Helper()
 	cfg := config.Default()
-	cfg.Ignore = []string{"domains/*/ignored-*.md"}
+	cfg.Exclude = []string{"domains/*/ignored-*.md"}
 	c, err := new(corpus.Loader).Load(t.Context(), fsys, cfg)
 	if err != nil {
 		t.Fatal(err)

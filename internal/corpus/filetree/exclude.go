@@ -61,8 +61,8 @@ func ExclusionReason(cfg *config.Config, name string) string {
 	switch {
 	case slices.ContainsFunc(cfg.Corpora, func(folder string) bool { return InFolder(name, folder) }):
 		return "it is in a separate corpus"
-	case config.Match(cfg.Ignore, name):
-		return "the configuration ignores it"
+	case config.Match(cfg.Exclude, name):
+		return "the configuration excludes it"
 	case cfg.Excluded(name):
 		return "git ignores it"
 	}

@@ -76,7 +76,7 @@ func unreadable(name string, err error) *parse.Document {
 		hint = "run the command again"
 	case errors.Is(err, fs.ErrPermission):
 		message = "the file can't be read: permission denied"
-		hint = "make the file readable (chmod), or ignore it in atelier.yaml"
+		hint = "make the file readable (chmod), or exclude it in atelier.yaml"
 	}
 	return parse.Unreadable(name, message, hint)
 }

@@ -101,7 +101,7 @@ func describeChecks(r *revision) description {
 // Every difference in the settings is reported, apart from these.
 var (
 	// exemptingSettings make atelier check more if they lose a value.
-	exemptingSettings = []string{"exceptions", "ignore", "ignores", "notCitations", "uncheckedLinks"}
+	exemptingSettings = []string{"exceptions", "exclude", "ignores", "notCitations", "uncheckedLinks"}
 	// extendingSettings make atelier check more if they gain a value.
 	extendingSettings = []string{"import.domains", "site.repository"}
 	// unwatchedSettings don't affect the check, or are compared by their effect on domains and the lock file.

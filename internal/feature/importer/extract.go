@@ -111,7 +111,7 @@ func rejectAgentInstructions(lock *lockfile.Lock) error {
 	reserved := []string{"AGENTS.md", "AGENTS.override.md", "CLAUDE.md", "CLAUDE.local.md", "GEMINI.md"}
 	for _, name := range slices.Sorted(maps.Keys(lock.Files)) {
 		if slices.Contains(reserved, path.Base(name)) {
-			return fmt.Errorf("coding agents would follow %s as instructions; rename or ignore it in the source", name)
+			return fmt.Errorf("coding agents would follow %s as instructions; rename or exclude it in the source", name)
 		}
 	}
 	return nil

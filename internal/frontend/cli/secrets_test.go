@@ -105,9 +105,9 @@ func secretCorpus(t *testing.T, configuration string) (dir string, secrets map[s
 // such files.
 func TestSecrets(t *testing.T) {
 	for name, configuration := range map[string]string{
-		"usual":       "ignore: ['ignored/**', '**/ignored.md']\n",
-		"all files":   "collections: ['**/*']\nignore: ['ignored/**', '**/ignored.md', notes/**]\n",
-		"other roles": "collections: ['**/*.md']\nignore: ['ignored/**', '**/ignored.md', notes/**]\nphase: secrets.txt\nmanifest: domains/a/link3.md\n",
+		"usual":       "exclude: ['ignored/**', '**/ignored.md']\n",
+		"all files":   "collections: ['**/*']\nexclude: ['ignored/**', '**/ignored.md', notes/**]\n",
+		"other roles": "collections: ['**/*.md']\nexclude: ['ignored/**', '**/ignored.md', notes/**]\nphase: secrets.txt\nmanifest: domains/a/link3.md\n",
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir, secrets := secretCorpus(t, configuration)
@@ -201,7 +201,7 @@ func TestPreviewOfPipe(t *testing.T) {
 
 // TestPreviewOfIgnored checks that the preview follows .gitignore.
 func TestPreviewOfIgnored(t *testing.T) {
-	dir, _ := secretCorpus(t, "ignore: ['ignored/**', '**/ignored.md']\n")
+	dir, _ := secretCorpus(t, "exclude: ['ignored/**', '**/ignored.md']\n")
 	p := newPreview(t, dir)
 	shows := func() bool {
 		s, err := p.Load(t.Context())

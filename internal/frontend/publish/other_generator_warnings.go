@@ -39,7 +39,7 @@ func configurationNotes(c *corpus.Corpus) (notes []string) {
 	}
 	if key, file := c.HidingSetting(g); key != "" {
 		notes = append(notes, fmt.Sprintf("atelier doesn't read %s in %s; "+
-			"to leave those pages out, list them in the ignore setting", key, file))
+			"to leave those pages out, list them in the exclude setting", key, file))
 	}
 	ordersSite := func(l *nav.List) bool { return l.Format == nav.Setting || l.Folder == g.Content }
 	if file := c.MenuFile(g); file != "" && !slices.ContainsFunc(nav.Lists(c), ordersSite) {
