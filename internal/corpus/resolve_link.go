@@ -189,11 +189,9 @@ func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 	r.dangling = append(r.dangling, ref)
 }
 
-// isControl reports whether a "#…" link needs no anchor, because it is only for a script or
-// tooltip.
+// isControl reports whether a "#…" link needs no anchor, because it only runs a script.
 func (r *resolver) isControl(l *parse.Link) bool {
-	return r.d.Contributors.Contains(l.Span.Start) ||
-		(l.Kind == parse.HTMLLink && strings.Contains(r.d.File.Slice(l.Whole), "onclick="))
+	return l.Kind == parse.HTMLLink && strings.Contains(r.d.File.Slice(l.Whole), "onclick=")
 }
 
 // pathOf returns the decoded path of a destination, without the query and fragment.

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"sort"
 	"strconv"
-	"strings"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
@@ -55,9 +54,6 @@ type Document struct {
 	html              map[int][]HTMLPiece // by the location of their nodes
 	// Components has the names of the JSX tags with attributes, which the site leaves out.
 	Components []source.Span
-	// Contributors is the list that the all-contributors bot writes. Its links, such as
-	// "#code-name", only carry a tooltip.
-	Contributors source.Span
 	// Accidental lists unintended lists and headings.
 	Accidental []AccidentalList
 	// UnclosedComments are unclosed comments. TextAfterComments is the text on the same line after a
@@ -103,16 +99,6 @@ func (d *Document) Introduction() string {
 		}
 	}
 	return ""
-}
-
-// findContributors sets [Document.Contributors].
-func (d *Document) findContributors() {
-	start := strings.Index(d.File.Text, "<!-- ALL-CONTRIBUTORS-LIST:START")
-	if start < 0 {
-		return
-	}
-	length := strings.Index(d.File.Text[start:], "<!-- ALL-CONTRIBUTORS-LIST:END")
-	d.Contributors = source.Span{Start: start, End: start + max(0, length)}
 }
 
 // markSectionContents notes which sections contain code or a comparison table.

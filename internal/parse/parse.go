@@ -459,7 +459,6 @@ func (c *collector) finish() {
 	d.readHeader()
 	d.readDefinitions()
 	d.readRelations()
-	d.findContributors()
 	d.markSectionContents()
 }
 
