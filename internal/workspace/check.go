@@ -103,10 +103,6 @@ func (s *Snapshot) newChecker(ctx context.Context, o CheckOptions) (c *checker, 
 	if !o.Unsafe { // otherwise, every suggestion is needed for its fix
 		c.options.Shown = o.Shown
 	}
-	hasSite := !s.corpus.Config.Plain || s.workspace.options.Publishing
-	if !hasSite && len(o.Select) == 0 {
-		o.Ignore = append(slices.Clone(o.Ignore), "site")
-	}
 	c.options.Chosen, err = check.Select(allRules(), o.Select, o.Ignore)
 	if err != nil {
 		return nil, err
