@@ -2,8 +2,6 @@ package corpus
 
 import (
 	"cmp"
-	"path"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -11,25 +9,15 @@ import (
 	"atelier/internal/parse"
 )
 
-// Ordinary text can look like an id, a path, or an anti-pattern: the day D-7, or the branch
-// `review/draft`. The functions in this file decide by the words around a mention.
+// Ordinary text can look like an id or an anti-pattern, such as the day D-7. The functions in this file decide by the
+// words around a mention.
 
-var (
-	folderWords = plaintext.WordSet("branch directory folder")
-	// linkingWords can come between a name and the word "anti-pattern".
-	linkingWords = plaintext.WordSet("a an and are as called is like named or such the")
-)
+// linkingWords can come between a name and the word "anti-pattern".
+var linkingWords = plaintext.WordSet("a an and are as called is like named or such the")
 
 // contextBytes is how many bytes around a mention are read. A hostile paragraph can contain
 // thousands of mentions.
 const contextBytes = 100
-
-// wordBefore returns the word directly before a mention, or "" if there is punctuation.
-func wordBefore(m *parse.Mention) string {
-	text := strings.TrimSuffix(m.Before(), " ")
-	text = text[max(0, len(text)-contextBytes):]
-	return text[len(strings.TrimRightFunc(text, unicode.IsLetter)):]
-}
 
 // wordAfter returns the word directly after a mention, or "" if there is punctuation.
 func wordAfter(m *parse.Mention) string {
@@ -46,16 +34,6 @@ func (r *resolver) tooShort(m *parse.Mention) bool {
 	}
 	// ADR-7 can't be anything else.
 	return len(m.Prefix) == 1 && r.c.idByName[strings.Replace(m.Text, "-", "-0", 1)] == nil
-}
-
-// otherFolder reports whether the text calls a path a branch or a folder, and the path has
-// nothing to do with any domain.
-func (r *resolver) otherFolder(m *parse.Mention) bool {
-	before := wordBefore(m)
-	after := wordAfter(m)
-	isDomain := func(name string) bool { return r.c.domainName[name] != nil }
-	inDomain := slices.ContainsFunc(strings.Split(m.Path, "/"), isDomain)
-	return !inDomain && path.Ext(m.Path) != ".md" && (folderWords[strings.ToLower(before)] || folderWords[after])
 }
 
 // calledAntiPattern reports whether the text says that a hyphenated name is an anti-pattern.

@@ -27,7 +27,7 @@ func (r *resolver) path(m *parse.Mention) *Reference {
 	}
 	ref := &Reference{Kind: ToDocument, Anchor: m.Fragment()}
 	r.lookUp(ref, m.Path)
-	if (!certain && ref.Status != Resolved) || (ref.Problem == NoTarget && r.otherFolder(m)) {
+	if !certain && ref.Status != Resolved {
 		return nil
 	}
 	if ref.Problem == NoTarget {
