@@ -21,7 +21,7 @@ var builtinAnchor = regexp.MustCompile(`^(?:|(?i:top)|readme|L\d+(?:C\d+)?(?:-L?
 
 // linkAnchor resolves the fragment of a link whose path, name, exists.
 func (r *resolver) linkAnchor(ref *Reference, name, fragment string) {
-	if isFolder := ref.Kind == ToDomain; isFolder && r.generator == nil {
+	if ref.isToOtherFolder() && r.generator == nil {
 		if folder := r.fullPath(name); !r.c.hasReadme(folder) && !r.c.isCoreFolder(folder) {
 			*ref = Reference{Status: Dangling, Problem: NoAnchor, Path: folder, Anchor: decoded(fragment)}
 			return

@@ -10,7 +10,6 @@ import (
 
 	"golang.org/x/net/publicsuffix"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/corpus/filetree"
@@ -70,10 +69,10 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 // For example, "guide" opens guide.md only on a site. A link to an existing file is broken if git ignores the file,
 // and "../../issues" in the README at the top of a repository is a page on GitHub.
 func (r *resolver) linkPath(ref *Reference, destination, name string) {
-	r.linkTarget(ref, r.fullPath(name))
+	r.findTarget(ref, r.fullPath(name))
 	asPage := r.generator != nil
 	// On a site, "guide" may be the page of guide.md even if there is a folder with that name.
-	isFolder := ref.Kind == ToDomain && (ref.Target == nil || path.IsAbs(name))
+	isFolder := ref.isToOtherFolder() && (ref.Target == nil || path.IsAbs(name))
 	if asPage && (ref.Status == Dangling || isFolder) {
 		isPage := r.pageTarget(ref, name)
 		if isPage {
@@ -100,6 +99,9 @@ func (r *resolver) linkPath(ref *Reference, destination, name string) {
 		r.dangling = append(r.dangling, ref)
 	}
 }
+
+// isToOtherFolder reports whether the path of a link names a folder that isn't an existing domain.
+func (ref *Reference) isToOtherFolder() bool { return ref.Kind == ToDomain && ref.Domain == nil }
 
 // githubPages are the pages of a repository on GitHub, such as github.com/OWNER/NAME/issues.
 var githubPages = plaintext.WordSet(`actions archive blob branches commit commits compare contributors discussions
@@ -181,7 +183,7 @@ func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 	if !own {
 		return
 	}
-	r.linkTarget(ref, name)
+	r.findTarget(ref, name)
 	if ref.Status != Dangling || ref.Problem != NoTarget {
 		*ref = Reference{Status: External}
 		return
@@ -244,60 +246,6 @@ func (r *resolver) fullPath(name string) string {
 
 // leavesRoot reports whether a clean, relative path starts with "..".
 func leavesRoot(name string) bool { return filetree.InFolder(name, "..") }
-
-// linkTarget finds the file or folder of a link. Unlike in a code span, the extension is required.
-func (r *resolver) linkTarget(ref *Reference, full string) {
-	if leavesRoot(full) {
-		ref.Status = Dangling
-		ref.Problem = Outside
-		ref.Path = full
-		return
-	}
-	ref.Path = full
-	if d := r.c.Document(full); d != nil {
-		ref.Target = d
-		ref.Path = d.Path
-		ref.Status = Resolved
-		ref.Domain = d.Domain
-		return
-	}
-	if d := r.c.domainPath[full]; d != nil {
-		ref.Target = d.First
-		ref.Path = d.First.Path
-		ref.Status = Resolved
-		ref.Domain = d
-		return
-	}
-	real, problem := r.followSymlinks(full)
-	if problem != NoProblem {
-		ref.Status = Dangling
-		ref.Problem = problem
-		return
-	}
-	if real != full {
-		r.linkTarget(ref, real)
-		return
-	}
-	exists, isDir, fold := r.c.tree.Find(full)
-	switch {
-	case exists && isDir:
-		r.folderTarget(ref, full)
-	case exists:
-		r.fileTarget(ref, full)
-	case fold != "":
-		ref.Status = Dangling
-		ref.Problem = WrongCasePath
-		ref.Correction = fold
-	case r.c.Manifest.Plans(full):
-		ref.Status = Planned
-	case r.c.plannedDomain(full):
-		ref.Status = Planned
-		ref.Path = config.PrinciplesOf(full)
-	default:
-		ref.Status = Dangling
-		ref.Problem = NoTarget
-	}
-}
 
 // external reports whether a destination has a scheme or a host of its own.
 func external(destination string) bool {

@@ -35,7 +35,7 @@ func (r *resolver) pageTarget(ref *Reference, name string) bool {
 			if extension != "" {
 				file = strings.TrimSuffix(route, ".html") + extension
 			}
-			r.linkTarget(&found, file)
+			r.findTarget(&found, file)
 			if found.Status == Resolved {
 				*ref = found
 				return true

@@ -48,18 +48,27 @@ func (r *resolver) path(m *parse.Mention) *Reference {
 // folder comes before both.
 func (r *resolver) lookUp(ref *Reference, name string) {
 	clean := path.Clean(name)
-	if clean == ".." || strings.HasPrefix(clean, "../") || strings.HasPrefix(clean, "/") {
-		ref.Status = Dangling
-		ref.Problem = Outside
-		ref.Path = clean
+	if !leavesRoot(clean) && !path.IsAbs(clean) {
+		clean = r.c.mountedPath(clean)
+	}
+	if source.IsMarkdown(clean) || strings.HasSuffix(name, "/") {
+		r.findTarget(ref, clean)
 		return
 	}
-	clean = r.c.mountedPath(clean)
-	candidates := []string{clean}
-	if !source.IsMarkdown(clean) && !strings.HasSuffix(name, "/") {
-		candidates = []string{clean + ".md", clean}
+	r.findTarget(ref, clean+".md", clean)
+}
+
+// findTarget resolves a reference to the first of the candidates that names a document, a file, or a folder. The
+// candidates are clean paths from the root. The last one is the path as it is written, and may name a domain.
+func (r *resolver) findTarget(ref *Reference, candidates ...string) {
+	written := candidates[len(candidates)-1]
+	if leavesRoot(written) || path.IsAbs(written) {
+		ref.Status = Dangling
+		ref.Problem = Outside
+		ref.Path = written
+		return
 	}
-	if d := r.c.domainPath[clean]; d != nil {
+	if d := r.c.domainPath[written]; d != nil {
 		ref.Kind = ToDomain
 		ref.Domain = d
 		ref.Target = d.First
@@ -78,47 +87,53 @@ func (r *resolver) lookUp(ref *Reference, name string) {
 	}
 	ref.Path = candidates[0]
 	for _, candidate := range candidates {
-		real, problem := r.followSymlinks(candidate)
-		if problem != NoProblem {
-			ref.Status = Dangling
-			ref.Problem = problem
-			return
-		}
-		if real != candidate {
-			r.lookUp(ref, real)
-			return
-		}
-		exists, isDir, fold := r.c.tree.Find(candidate)
-		switch {
-		case exists && isDir:
-			r.folderTarget(ref, candidate)
-			return
-		case exists:
-			r.fileTarget(ref, candidate)
-			return
-		case fold != "" && (isDir || strings.HasSuffix(fold, path.Ext(candidate))):
-			ref.Status = Dangling
-			ref.Problem = WrongCasePath
-			ref.Correction = fold
-			ref.Path = candidate
+		if r.findOnDisk(ref, candidate) {
 			return
 		}
 	}
-	if r.c.plannedDomain(clean) {
+	if r.c.plannedDomain(written) {
 		ref.Kind = ToDomain
 		ref.Status = Planned
-		ref.Path = config.PrinciplesOf(clean)
+		ref.Path = config.PrinciplesOf(written)
 		return
 	}
-	for _, candidate := range candidates {
-		if r.c.Manifest.Plans(candidate) {
-			ref.Status = Planned
-			ref.Path = candidate
-			return
-		}
+	if i := slices.IndexFunc(candidates, r.c.Manifest.Plans); i >= 0 {
+		ref.Status = Planned
+		ref.Path = candidates[i]
+		return
 	}
 	ref.Status = Dangling
 	ref.Problem = NoTarget
+}
+
+// findOnDisk resolves a reference to a path that isn't a document: a symbolic link, a folder, another file, or one of
+// these in the wrong case. It returns false if there is nothing at that path.
+func (r *resolver) findOnDisk(ref *Reference, name string) bool {
+	real, problem := r.followSymlinks(name)
+	if problem != NoProblem {
+		ref.Status = Dangling
+		ref.Problem = problem
+		return true
+	}
+	if real != name {
+		r.findTarget(ref, real)
+		return true
+	}
+	exists, isDir, fold := r.c.tree.Find(name)
+	switch {
+	case exists && isDir:
+		r.folderTarget(ref, name)
+	case exists:
+		r.fileTarget(ref, name)
+	case fold != "":
+		ref.Status = Dangling
+		ref.Problem = WrongCasePath
+		ref.Correction = fold
+		ref.Path = name
+	default:
+		return false
+	}
+	return true
 }
 
 // plannedDomain reports whether the manifest plans a domain in a folder.
