@@ -156,7 +156,7 @@ func (r *resolver) shortAnchor(ref *Reference, fragment string) bool {
 // isPartial reports whether a document is meant to be included, like "_options.md" or "_includes/a.md".
 func isPartial(name string) bool {
 	folder, file := path.Split(name)
-	isIndex := strings.HasPrefix(file, "_index.")
+	isIndex := strings.HasPrefix(file, "_index.") // also a translation, such as _index.de.md
 	return slices.Contains([]string{"_includes", "_partials"}, path.Base(folder)) ||
 		(strings.HasPrefix(file, "_") && !isIndex)
 }

@@ -170,7 +170,7 @@ func (g *Generator) routesOf(d *Document) []string {
 	if g.languageNames {
 		own = languageSuffix.ReplaceAllString(own, "")
 	}
-	if slices.Contains(indexNames, strings.ToLower(path.Base(own))) {
+	if slices.Contains(source.IndexNames, strings.ToLower(path.Base(own))) {
 		own = folder
 	}
 	declared := func(keys ...string) (routes []string) {

@@ -162,20 +162,16 @@ func (r *resolver) folderTarget(ref *Reference, dir string) {
 	}
 }
 
-// indexNames are the names of the document that represents its folder, in order of preference.
-var indexNames = []string{"readme", "index", "_index"}
-
 // indexOf returns the README or index document of a folder, or nil.
 func (c *Corpus) indexOf(dir string) *Document { return c.indexes()[dir] }
 
 // findIndexes returns the README or index document of each folder that has one.
 func (c *Corpus) findIndexes() map[string]*Document {
 	indexes := map[string]*Document{}
-	for _, name := range indexNames {
+	for _, name := range source.IndexNames {
 		for _, d := range c.Documents {
 			dir := path.Dir(d.Path)
-			base := source.TrimMarkdownExt(path.Base(d.Path))
-			if indexes[dir] == nil && strings.EqualFold(base, name) {
+			if indexes[dir] == nil && source.IndexName(d.Path) == name {
 				indexes[dir] = d
 			}
 		}

@@ -130,10 +130,7 @@ func domainPlace(s *config.Selector, file string) string {
 	return stem
 }
 
-func describesFolder(file string) bool {
-	name := path.Base(source.TrimMarkdownExt(file))
-	return slices.Contains([]string{"readme", "index", "_index"}, strings.ToLower(name))
-}
+func describesFolder(file string) bool { return source.IndexName(file) != "" }
 
 // Select returns the rules that a selector finds in a document. It ignores the selector's files, and the status of the
 // document.

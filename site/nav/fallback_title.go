@@ -20,7 +20,7 @@ func (t *Tree) FallbackTitle(d *corpus.Document) string {
 		return n.Label
 	}
 	name := source.TrimMarkdownExt(d.Path)
-	if slices.Contains([]string{"readme", "index", "_index"}, strings.ToLower(path.Base(name))) {
+	if source.IndexName(d.Path) != "" {
 		name = path.Dir(name)
 	}
 	if name == "." || d == t.Root.Document {

@@ -12,6 +12,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/lockfile"
+	"atelier/internal/base/source"
 	"atelier/internal/corpus"
 )
 
@@ -60,16 +61,15 @@ func wantedPage(c *corpus.Corpus, d *corpus.Document) string {
 	name := PublicPath(d.Path)
 	folder := path.Dir(name)
 	base := strings.TrimSuffix(name, path.Ext(name))
-	switch strings.ToLower(path.Base(base)) {
+	switch source.IndexName(name) {
+	case "":
+		return base + ".html"
 	case "readme":
 		if hasIndex(c, path.Dir(d.Path)) || (folder == "." && c.UsesFormat()) {
 			return path.Join(folder, readmePage)
 		}
-		return path.Join(folder, HomePage)
-	case "index", "_index":
-		return path.Join(folder, HomePage)
 	}
-	return base + ".html"
+	return path.Join(folder, HomePage)
 }
 
 // generatorHome returns the start page of the main generator if it must move up to become the home page, or else nil.
