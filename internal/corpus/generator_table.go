@@ -25,6 +25,7 @@ type generatorKind struct {
 	numberPrefixes bool // the URL of 01-setup.md is "setup"
 	lowercaseURLs  bool // the URL of "Set Up.md" is "set-up"
 	languageNames  bool // setup.de.md is a translation of setup.md
+	linksToLabels  bool // "#name" and "name" may link to a label on any page
 	ownMarkdown    bool // its Markdown isn't CommonMark
 
 	// Menu is the format in which atelier reads the generator's menu.
@@ -120,7 +121,7 @@ var generatorKinds = []generatorKind{
 	},
 	{
 		name: "Sphinx", file: `conf\.py`, marker: "\nextensions", slugs: hyphenatedSlugs, syntax: mystSyntax,
-		pages:     "genindex.html py-modindex.html search.html",
+		pages: "genindex.html py-modindex.html search.html", linksToLabels: true,
 		menuFiles: "index.md index.rst", menuText: regexp.MustCompile(`toctree`),
 	},
 	{

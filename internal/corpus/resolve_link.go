@@ -62,7 +62,16 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 	if ref.Status == Resolved && fragment != "" && !(name == "" && r.isControl(l)) {
 		r.linkAnchor(ref, name, fragment)
 	}
+	if ref.Status == Dangling && r.mayBeLabel(destination) {
+		ref.Unverifiable = true
+	}
 	return ref
+}
+
+// mayBeLabel reports whether the generator may resolve a destination as a label, which atelier doesn't read.
+func (r *resolver) mayBeLabel(destination string) bool {
+	isOneName := !strings.ContainsAny(strings.TrimPrefix(destination, "#"), "/.#")
+	return r.generator != nil && r.generator.linksToLabels && isOneName
 }
 
 // linkPath resolves name, which is the path of a destination, as a file or as a page.
