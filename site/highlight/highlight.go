@@ -26,17 +26,17 @@ const (
 	// All blocks together may take timePerByte, plus maxOverrun. Ordinary code takes a few microseconds per byte.
 	timePerByte, maxOverrun = 200 * time.Microsecond, time.Minute
 
-	// generationBytes limits the code in each of the cache's two generations. Each entry counts entryBytes more.
-	generationBytes, entryBytes = 4 << 20, 128
+	// maxCacheBytes is how much code [Highlighter.Trim] leaves in the cache. Each entry counts entryBytes more.
+	maxCacheBytes, entryBytes = 8 << 20, 128
 )
 
-// A Highlighter colors code, and caches recent results by content. The zero value is ready for concurrent use.
+// A Highlighter colors code, and caches the results by content. The zero value is ready for concurrent use.
 type Highlighter struct {
-	mu            sync.Mutex
-	recent, older map[block]func() template.HTML
-	recentBytes   int
-	overrun       time.Duration
-	err           error
+	mu         sync.Mutex
+	cache      map[block]func() template.HTML
+	cacheBytes int
+	overrun    time.Duration
+	err        error
 }
 
 type block struct{ language, code string }
@@ -70,22 +70,27 @@ func isOversized(code string) bool {
 func (h *Highlighter) cached(b block) func() template.HTML {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if result := h.recent[b]; result != nil {
+	if result := h.cache[b]; result != nil {
 		return result
 	}
+	if h.cache == nil {
+		h.cache = map[block]func() template.HTML{}
+	}
 	b = block{strings.Clone(b.language), strings.Clone(b.code)} // a substring would keep its document in memory
-	result := h.older[b]
-	if result == nil {
-		result = sync.OnceValue(func() template.HTML { return h.withinLimits(b, b.color) })
+	h.cache[b] = sync.OnceValue(func() template.HTML { return h.withinLimits(b, b.color) })
+	h.cacheBytes += len(b.code) + entryBytes
+	return h.cache[b]
+}
+
+// Trim empties the cache if it has grown large. Call it between builds that share a highlighter, because the cache
+// keeps every version of an edited block.
+func (h *Highlighter) Trim() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.cacheBytes > maxCacheBytes {
+		h.cache = nil
+		h.cacheBytes = 0
 	}
-	if h.recent == nil || h.recentBytes > generationBytes {
-		h.older = h.recent
-		h.recent = map[block]func() template.HTML{}
-		h.recentBytes = 0
-	}
-	h.recent[b] = result
-	h.recentBytes += len(b.code) + entryBytes
-	return result
 }
 
 // withinLimits returns the result of color, or plain code if the time is up. It can't interrupt a lexer, which goes

@@ -68,17 +68,22 @@ func TestTimeLimits(t *testing.T) {
 	}
 }
 
-func TestCacheKeepsOnlyRecentBlocks(t *testing.T) {
+func TestOnlyTrimEmptiesTheCache(t *testing.T) {
 	var h Highlighter
-	used, unused := h.HTML("go", "1"), h.HTML("go", "2")
+	colored := h.HTML("go", "1")
 	h.err = errors.New("from now on, colors can come only from the cache")
-	for i := range 3 * generationBytes / maxBlockBytes {
-		h.cached(block{"go", fmt.Sprintf("%*d", maxBlockBytes, i)})
-		if h.HTML("go", "1") != used {
-			t.Fatal("a block in use left the cache")
-		}
+	h.Trim()
+	if h.HTML("go", "1") != colored {
+		t.Fatal("Trim emptied a small cache")
 	}
-	if h.HTML("go", "2") == unused {
-		t.Error("an unused block is still in the cache")
+	for i := range 2 * maxCacheBytes / maxBlockBytes {
+		h.cached(block{"go", fmt.Sprintf("%*d", maxBlockBytes, i)})
+	}
+	if h.HTML("go", "1") != colored {
+		t.Fatal("a block left the cache during a build")
+	}
+	h.Trim()
+	if h.HTML("go", "1") == colored {
+		t.Error("Trim kept a large cache")
 	}
 }

@@ -72,6 +72,7 @@ func (p *Preview) Load(ctx context.Context) (preview.Site, error) {
 	options.Folder = h.folder
 	options.Changes = h.changes
 	options.Drafts = true
+	p.highlighter.Trim()
 	options.Highlighter = &p.highlighter
 	prepared, err := site.Prepare(s.Corpus(), s.FS(), options)
 	if err != nil {
