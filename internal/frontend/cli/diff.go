@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"atelier/internal/feature/changes"
-	"atelier/internal/workspace"
 )
 
 type diffOptions struct {
@@ -39,24 +38,29 @@ func (o *diffOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer s.Workspace().Close()
-	sides := [2]*workspace.Snapshot{1: s}
-	names := [2]string{1: "the working tree"}
-	for i, rev := range args {
-		sides[i], err = s.AtRevision(ctx, rev)
+	beforeName := args[0]
+	before, err := s.AtRevision(ctx, beforeName)
+	if err != nil {
+		return err
+	}
+	afterName := "the working tree"
+	after := s
+	if len(args) == 2 {
+		afterName = args[1]
+		after, err = s.AtRevision(ctx, afterName)
 		if err != nil {
 			return err
 		}
-		names[i] = rev
 	}
-	d, err := sides[1].ChangesFrom(ctx, sides[0])
+	d, err := after.ChangesFrom(ctx, before)
 	if err != nil {
 		return err
 	}
 	err = o.env.out.Encode(o.format, func(w io.Writer) error {
-		return d.Write(w, o.format, names[0], names[1], o.useColor())
+		return d.Write(w, o.format, beforeName, afterName, o.useColor())
 	})
 	if err == nil && len(d.Changes) == 0 {
-		o.note("nothing changed in meaning from %s to %s", names[0], names[1])
+		o.note("nothing changed in meaning from %s to %s", beforeName, afterName)
 	}
 	return err
 }
