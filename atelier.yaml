@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=docs/schema/config.schema.json
 pages: [PERSONAS.md, docs/**/*.md]
+severity:
+  trace/missing-sentence: error
 ignores:
   - rule: manifest/unlisted-document
     paths: docs/**

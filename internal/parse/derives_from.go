@@ -4,35 +4,27 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"atelier/internal/base/plaintext"
 )
 
-// contrastWords is a regular expression for the words that exclude the next core principle.
-const contrastWords = `\b(?:not|never|nor|neither|than|instead|against|apart|away|differs|unlike)\b|n['’]t\b`
+// The page of the check rule trace/prose-mismatch lists the words of these regular expressions.
+const (
+	// contrastWords exclude the core principles after them.
+	contrastWords = `\b(?:not|never|nor|neither|than|instead|against|apart|away|differs|unlike|` +
+		`at the (?:cost|expense))\b|n['’]t\b`
+	// derivesFromWords are "derives from" and its variants, including a negation before the verb.
+	derivesFromWords = `(?i:(?:\bnot |\bnever |n['’]t |\bno longer )?\bderive[sd]?(?: not only| \w+)? from\b)`
+)
 
 var (
-	// derivesFrom matches "derives from" and its variants, including a negation before the verb.
-	derivesFrom = regexp.MustCompile(`(?i)(?:not |never |n['’]t |no longer )?\bderive[sd]?(?: \w+)? from\b`)
-	// listSeparator matches what separates two items of a list in a sentence.
-	listSeparator = regexp.MustCompile(`[,;:/&+—–-]|\b(?:and|or|but|plus|as well as)\b`)
-	// listFiller matches the words that may introduce another item, such as "partly from".
-	listFiller = regexp.MustCompile(
-		`^(?:(?:also|both|then|with|together|along|the|core|principles?|serves|supports|\w+ly)\b ?)*$` +
-			`|\b(?:from|degree|extent|in part)$`)
-	// contrast matches the words that exclude the next item.
-	contrast = regexp.MustCompile(contrastWords)
+	derivesFrom = regexp.MustCompile(derivesFromWords)
+	// listControl matches the parts of a text that start, interrupt, or end a list of core principles.
+	listControl = regexp.MustCompile(`[()]|\bnot only\b|` + derivesFromWords + `|` + contrastWords)
 	// endsInContrast matches the words directly before a core principle that a text only contrasts.
-	endsInContrast = regexp.MustCompile(
-		`(?i)(?:` + contrastWords + `|at the (?:cost|expense))(?: derive[sd]?| follows?)?(?: from| of)? $`)
-	// predicate matches a verb after a core principle that starts a new clause, as in "but C2 suffers".
-	predicate = regexp.MustCompile(`^(?: \p{Lu}\pL*)* (?:is|has|was|can|may|must|doesn|[a-z]+[^\Wasu]s)\b`)
-	// leadingTitle matches the title after the number of a core principle.
-	leadingTitle = regexp.MustCompile(`^(?: \p{Lu}\pL*)*`)
+	endsInContrast = regexp.MustCompile(`(?i)(?:` + contrastWords + `)(?: derive[sd]?| follows?)?(?: from| of)? $`)
 )
 
-// DerivedCores returns the core principles that the block lists after "derives from". It leaves
-// out those that the sentence only discusses, as in "not from C2" or "trades against C3".
+// DerivedCores returns the core principles that the block lists after "derives from", up to the end of the sentence.
+// See [Block.ListedCores].
 func (b *Block) DerivedCores() []*Mention {
 	if !slices.ContainsFunc(b.Mentions, func(m *Mention) bool { return m.Kind == CoreMention }) {
 		return nil // most blocks
@@ -49,56 +41,50 @@ func (b *Block) DerivedCores() []*Mention {
 	return cores
 }
 
-// ListedCores returns the core principles that form a list between two offsets of the block's
-// text. Core principles in remarks and contrasts aren't items of the list.
+// ListedCores returns the core principles between two offsets of the block's text, except those in parentheses.
+// A contrast word ends the list, and another "derives from" continues it. "Not only" isn't a contrast.
 //
 // For example, each of these texts lists only C1 and C2:
 //
-//	derives from C1 and partly from C2
-//	derives from C1 (unlike C3) and C2
-//	derives from C1 and C2, not from C3
-//	derives from C1 and C2, but C3 suffers
+//	derives from C1 and above all C2
+//	derives not only from C1 (unlike C3), but also from C2
+//	derives from C1 and C2, at the cost of C3
+//	doesn't derive from C3, but derives from C1 and C2
 func (b *Block) ListedCores(start, end int) []*Mention {
 	var cores []*Mention
-	gaps := [][]byte{nil}  // the text since the previous core principle, per level of parentheses
-	listed := []bool{true} // whether that core principle was an item, per level
-	first := true
+	list := coreList{}
 	for _, m := range ofKind(b.MentionsWithin(start, end), CoreMention) {
-		for _, c := range []byte(b.Prose.Text[min(start, m.Start):m.Start]) {
-			top := len(gaps) - 1
-			switch {
-			case c == '(':
-				gaps = append(gaps, nil)
-				listed = append(listed, listed[top])
-			case c == ')' && top > 0:
-				gaps = gaps[:top]
-				listed = listed[:top]
-			default:
-				gaps[top] = append(gaps[top], c)
+		gap := b.Prose.Text[min(start, m.Start):m.Start]
+		for _, at := range listControl.FindAllStringIndex(gap, -1) {
+			if _, inTitle := b.Prose.InCode(start + at[0]); !inTitle {
+				list.read(gap[at[0]:at[1]])
 			}
 		}
-		top := len(gaps) - 1
-		gap := plaintext.OneLine(leadingTitle.ReplaceAllString(string(gaps[top]), ""))
-		// A first code span and the entries of a cell need no words that introduce them.
-		listedByDefault := (first && m.InCode) || (b.Kind == CellBlock && (first || top == 0))
-		switch {
-		case listedByDefault:
-			listed[top] = !contrast.MatchString(strings.ReplaceAll(gap, "not only", ""))
-		case !first && predicate.MatchString(m.After()):
-			listed[top] = false
-		case top > 0:
-			listed[top] = listed[top] && onlySeparators(strings.TrimSuffix(gap, "also"))
-		case !onlySeparators(gap):
-			listed[top] = introducesItem(gap)
-		}
-		if listed[top] {
+		if list.depth == 0 && !list.ended {
 			cores = append(cores, m)
 		}
-		gaps[top] = nil
 		start = m.End
-		first = false
 	}
 	return cores
+}
+
+// A coreList is the state of a list of core principles, at one place in its text.
+type coreList struct {
+	depth int  // of parentheses
+	ended bool // by a contrast
+}
+
+// read advances the state by a match of listControl.
+func (l *coreList) read(control string) {
+	switch {
+	case control == "(":
+		l.depth++
+	case control == ")":
+		l.depth = max(0, l.depth-1)
+	case l.depth == 0 && control != "not only":
+		isVerb := strings.HasPrefix(strings.ToLower(control), "derive")
+		l.ended = !isVerb || strings.HasSuffix(control, " not from")
+	}
 }
 
 // namedCores returns the core principles in the code spans of a block, except for contrasts.
@@ -123,17 +109,6 @@ func (b *Block) namedCores() []*Mention {
 		end = code.End
 	}
 	return cores
-}
-
-func onlySeparators(text string) bool {
-	return strings.TrimSpace(listSeparator.ReplaceAllString(text, "")) == ""
-}
-
-// introducesItem reports whether the last clause of a text leads to another item of a list.
-func introducesItem(text string) bool {
-	clauses := listSeparator.Split(text, -1)
-	last := strings.TrimSpace(clauses[len(clauses)-1])
-	return listFiller.MatchString(last) && !contrast.MatchString(last)
 }
 
 // bulletedCores returns the core principles that start the list items below "derives from:",

@@ -328,6 +328,17 @@ func TestDerivedCores(t *testing.T) {
 		{"Derives from `C1 A`. It also derives from\n`C4 E` (a full stop. Inside it).", []int{1, 4}},
 		{"It is derived, and rests on `C1 A`.", nil},
 		{"It derives from C1 without a code span.", []int{1}},
+		{"This derives from the `C1 A` and `C3 D` principles.", []int{1, 3}},
+		{"This derives from `C1 A` and above all `C3 D`.", []int{1, 3}},
+		{"This derives from `C1 A`, but `C3 D` suffers.", []int{1, 3}},
+		{"This derives from `C1 A` (not `C2 B` (or C4)) and `C3 D`.", []int{1, 3}},
+		{"This derives from `C1 A` (which derives from C2), at the cost of `C3 D` and `C4 E`.", []int{1}},
+		{"This derives from not only `C1 A`, but also `C3 D`.", []int{1, 3}},
+		{"This derives not only from `C1 A`, but also from `C3 D`.", []int{1, 3}},
+		{"This derives from `C1 Fast, not Hasty` and `C3 D`.", []int{1, 3}},
+		{"This doesn't derive from `C1 A`, but derives from `C3 D`.", []int{3}},
+		{"This derives not from `C1 A`.", nil},
+		{"This no longer derives from `C1 A`.", nil},
 	} {
 		d := parseText("### P1. T\n\n" + c.statement + "\n")
 		if got := numbers(d.Principles[0].Section.DerivesFrom); !slices.Equal(got, c.want) {

@@ -33,7 +33,7 @@ var gapFaults = []Operator{
 		id := s.Corpus.AntiPatterns[0].ID
 		return "Avoid `replaced" + strings.TrimPrefix(id, s.Corpus.SlugDomain(id)) + "`.", "`"
 	})},
-	{"trace/prose-mismatch", eachPrinciple(func(p *corpus.Principle) []Mutant {
+	{"trace/missing-sentence", eachPrinciple(func(p *corpus.Principle) []Mutant {
 		m := Mutant{}
 		for _, core := range p.Document.Mentions {
 			if core.Kind == parse.CoreMention && p.Statement.Contains(core.Span.Start) {

@@ -120,6 +120,8 @@ var catalog = []struct {
 			Summary:  "two principles in a domain have the same title"},
 		{Name: "trace/missing-row", Severity: diag.Error, Document: fromSchema,
 			Summary: "a principle has no row in the trace table"},
+		{Name: "trace/missing-sentence", Severity: diag.Info, Document: eachDomain(traceMissingSentence),
+			Summary: "a principle has a trace row, but no “derives from” sentence"},
 		{Name: "trace/missing-table", Severity: diag.Error, Document: fromSchema,
 			Summary: "a domain has principles but no trace table"},
 		{Name: "trace/prose-mismatch", Severity: diag.Error, Document: eachDomain(traceProseMismatch),

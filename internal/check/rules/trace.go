@@ -137,7 +137,6 @@ func spellCount(n int, old string) string {
 }
 
 func traceProseMismatch(p *check.Pass, d *corpus.Document) {
-	missingReasons(p, d)
 	for _, principle := range d.Domain.Principles {
 		// A missing row, an empty cell, and an undefined core have their own findings.
 		hasCores := principle.Trace != nil && len(principle.Trace.Cores) > 0
@@ -161,7 +160,7 @@ func proseMismatch(d *corpus.Document, p *corpus.Principle) *diag.Diagnostic {
 	found := diag.At(file, cell.Span, p.ID()).
 		Say("%s derives from %s in the trace table, but from %s in its text",
 			p.ID(), coreList(traced), coreList(prose)).
-		Help("name the same core principles in the row and in the “derives from” sentence").
+		Help("name the same core principles in both; after “derives from”, put remarks about others in parentheses").
 		See(file, mentionsSpan(p.Definition.Section.DerivesFrom), "the text of "+p.ID())
 	if onlyCores.MatchString(file.Slice(cell.Span)) {
 		cores := append(without(traced, onlyRow), onlyProse...)
@@ -212,31 +211,22 @@ func mentionsSpan(mentions []*parse.Mention) source.Span {
 	return span
 }
 
-// missingReasons reports principles whose text doesn't name their cores, if most others in the domain do.
-func missingReasons(p *check.Pass, d *corpus.Document) {
-	silent := xslices.Filter(d.Domain.Principles, func(p *corpus.Principle) bool {
-		return len(p.Definition.Section.DerivesFrom) == 0 && !namesTracedCores(p)
-	})
-	if 2*len(silent) >= len(d.Domain.Principles) {
-		return
-	}
-	for _, principle := range silent {
-		if row := principle.Trace; row != nil && len(row.Cores) > 0 {
-			found := diag.At(d.File, principle.Section.Span, principle.ID()).
-				See(d.File, row.Cores[0].Span, "its trace row")
-			p.Report(found.Say("%s derives from %s in the trace table, but its text doesn't say so",
-				principle.ID(), coreList(row.Numbers)).
-				Help("add a sentence such as “This derives from `%s` (the reason).”", row.Cores[0].Text))
+func traceMissingSentence(p *check.Pass, d *corpus.Document) {
+	for _, principle := range d.Domain.Principles {
+		row := principle.Trace
+		if row == nil || len(row.Cores) == 0 || len(principle.Section.DerivesFrom) > 0 {
+			continue
 		}
+		p.Report(diag.At(d.File, principle.Section.Span, principle.ID()).
+			Say("%s derives from %s in the trace table, but its text doesn't say so",
+				principle.ID(), coreList(row.Numbers)).
+			Help("add a sentence such as “This derives from `%s` (the reason).”", row.Cores[0].Text).
+			See(d.File, row.Cores[0].Span, "its trace row"))
 	}
 }
 
-var (
-	anyCore          = regexp.MustCompile(`\bC\d+`)
-	deniedDerivation = regexp.MustCompile(`(?:not|never|n['’]t)\s+derive[^.]*`)
-	// primaryCue matches the words before a core principle that the text calls the primary one.
-	primaryCue = regexp.MustCompile(`(?:primarily|mainly|chiefly) (?:derives )?from $`)
-)
+// primaryCue matches the words before a core principle that the text calls the primary one.
+var primaryCue = regexp.MustCompile(`(?:primarily|mainly|chiefly) (?:derives )?from $`)
 
 // primaryMismatch returns a finding if the text names a primary core that isn't the first in the row.
 func primaryMismatch(d *corpus.Document, p *corpus.Principle) *diag.Diagnostic {
@@ -250,14 +240,6 @@ func primaryMismatch(d *corpus.Document, p *corpus.Principle) *diag.Diagnostic {
 		Say("the primary core principle of %s is %s in the trace table, but %s in its text",
 			p.ID(), first.Text, stated.Text).
 		Help("put the primary core principle first in the row").See(file, stated.Span, "the text of "+p.ID())
-}
-
-// namesTracedCores reports whether a statement names all cores of its trace row, in any wording.
-func namesTracedCores(p *corpus.Principle) bool {
-	statement := deniedDerivation.ReplaceAllString(p.Document.File.Slice(p.Statement), "")
-	named := plaintext.WordSet(strings.Join(anyCore.FindAllString(statement, -1), " "))
-	return len(named) > 0 &&
-		!slices.ContainsFunc(corpus.CoreIDs(p.CoreNumbers()), func(id string) bool { return !named[id] })
 }
 
 // undefinedCore reports whether one of the cores is known not to exist.
