@@ -90,7 +90,7 @@ func TestReadmeCounts(t *testing.T) {
 func TestSetupCommands(t *testing.T) {
 	for name, pattern := range map[string]string{
 		"README.md": `\A(.*\n){0,18}    go run \./cmd/atelier build( +#.*)?\n    go test \./\.\.\.( +#.*)?\n`,
-		".ci/run":   `(?m)^go test \./\.\.\.$`,
+		".ci/run":   `(?m)^ *go test \./\.\.\.$`,
 	} {
 		if !regexp.MustCompile(pattern).MatchString(repositoryText(t, name)) {
 			t.Errorf("%s doesn't match %s", name, pattern)
