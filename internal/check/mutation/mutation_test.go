@@ -22,6 +22,7 @@ import (
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/longtest"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/check/checktest"
 	"atelier/internal/corpus"
@@ -241,7 +242,7 @@ func refresh(c *corpus.Corpus, files map[string][]byte) bool {
 		}
 	}
 	for path, list := range blocks {
-		files[path] = []byte(genblock.Rewrite(list[0].Document.File.Text, list))
+		files[path], _ = diag.Apply(list[0].Document.File, xslices.Map(list, (*genblock.Block).Edit))
 	}
 	return len(blocks) > 0
 }

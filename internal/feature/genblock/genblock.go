@@ -4,6 +4,7 @@ package genblock
 import (
 	"strings"
 
+	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
@@ -50,18 +51,8 @@ func Find(c *corpus.Corpus, render Renderer) []*Block {
 // Stale reports whether the block is outdated. A change of layout doesn't count: see [parse.SameContent].
 func (b *Block) Stale() bool { return !parse.SameContent(b.Have, b.Want) }
 
-// Rewrite returns the text of a document with its blocks updated.
-func Rewrite(text string, blocks []*Block) string {
-	var b strings.Builder
-	at := 0
-	for _, block := range blocks {
-		b.WriteString(text[at:block.Span.Start])
-		b.WriteString(block.Want)
-		at = block.Span.End
-	}
-	b.WriteString(text[at:])
-	return b.String()
-}
+// Edit returns the edit that brings the block up to date.
+func (b *Block) Edit() diag.Edit { return diag.Edit{File: b.Document.File, Span: b.Span, Text: b.Want} }
 
 // A Page describes a file with generated blocks, so that atelier can create the file.
 type Page struct {
@@ -109,8 +100,8 @@ func (b *Block) Differences() []Difference {
 	upTo := func(endHave, endWant int) {
 		for ; i < endHave || j < endWant; i, j = i+1, j+1 {
 			if n, m := rewrapped(have[min(i, endHave):endHave], want[min(j, endWant):endWant]); n > 0 {
-				i = i + n - 1
-				j = j + m - 1
+				i += n - 1
+				j += m - 1
 				continue
 			}
 			d := Difference{Span: source.Span{Start: b.Span.End, End: b.Span.End}}
@@ -133,8 +124,8 @@ func (b *Block) Differences() []Difference {
 	for n, row := range want {
 		if text := row.Have; counts[text] == 1 && again[text] == 1 && places[text] >= i {
 			upTo(places[text], n)
-			i = i + 1
-			j = j + 1
+			i++
+			j++
 		}
 	}
 	upTo(len(have), len(want))
@@ -154,11 +145,11 @@ func rewrapped(have, want []Difference) (n, m int) {
 		case n > 0 && a == b:
 			return n, m
 		case len(a) <= len(b) && n < len(have):
-			a = a + plaintext.OneLine(have[n].Have) + " "
-			n = n + 1
+			a += plaintext.OneLine(have[n].Have) + " "
+			n++
 		case len(a) > len(b) && m < len(want):
-			b = b + plaintext.OneLine(want[m].Have) + " "
-			m = m + 1
+			b += plaintext.OneLine(want[m].Have) + " "
+			m++
 		default:
 			return 0, 0
 		}

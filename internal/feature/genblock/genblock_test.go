@@ -9,6 +9,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"atelier/internal/base/config"
+	"atelier/internal/base/diag"
+	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
 )
@@ -37,7 +40,12 @@ func loadPage(t *testing.T, text string) *corpus.Corpus {
 func rewritten(t *testing.T, text string) string {
 	t.Helper()
 	c := loadPage(t, text)
-	return Rewrite(c.Documents[0].File.Text, Find(c, letters))
+	return withEdits(c.Documents[0].File, Find(c, letters))
+}
+
+func withEdits(file *source.File, blocks []*Block) string {
+	text, _ := diag.Apply(file, xslices.Map(blocks, (*Block).Edit))
+	return source.NewFile(file.Path, text).Text
 }
 
 const (
@@ -112,7 +120,7 @@ func TestNoHandWrittenTextIsLost(t *testing.T) {
 		c := loadPage(t, text+"\n# T")
 		file := c.Documents[0].File
 		blocks := Find(c, letters)
-		got := Rewrite(file.Text, blocks)
+		got := withEdits(file, blocks)
 		// The text outside the blocks keeps its order, and only the blocks are added.
 		rest, at := got, 0
 		for _, b := range blocks {

@@ -79,9 +79,7 @@ func (g *Generator) Changes(c *corpus.Corpus, fsys fs.FS) ([]source.Change, erro
 	var out []source.Change
 	for _, d := range c.Documents {
 		if blocks := stale[d]; blocks != nil {
-			edits := xslices.Map(blocks, func(b *genblock.Block) diag.Edit {
-				return diag.Edit{File: d.File, Span: b.Span, Text: b.Want}
-			})
+			edits := xslices.Map(blocks, (*genblock.Block).Edit)
 			out = append(out, diag.Changes(edits)...)
 		}
 	}
@@ -143,7 +141,7 @@ func Refresh(c *corpus.Corpus) []source.Change {
 	for _, g := range generators {
 		for _, b := range genblock.Find(c, g.render) {
 			if b.Stale() && !b.Document.Imported() {
-				edits = append(edits, diag.Edit{File: b.Document.File, Span: b.Span, Text: b.Want})
+				edits = append(edits, b.Edit())
 			}
 		}
 	}
