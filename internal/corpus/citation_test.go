@@ -59,6 +59,33 @@ func TestRolesOfPrincipleMentions(t *testing.T) {
 	}
 }
 
+// A comma before a verb ends a clause, and so the list of another domain. After two items, it continues the list.
+func TestCommaAfterAnotherDomain(t *testing.T) {
+	const three = "# T\n\n### P1. One\nText.\n\n### P2. Two\nText.\n\n### P3. Three\nText.\n"
+	for text, want := range map[string]string{
+		"Unlike billing P1, P2 allows it.":  "billing P1, sample P2",
+		"Here billing P1, P2, P3 allow it.": "billing P1, billing P2, billing P3",
+	} {
+		c, err := Load(context.Background(), fstest.MapFS{
+			"domains/billing/first-principles.md": {Data: []byte(three)},
+			"domains/sample/first-principles.md":  {Data: []byte(three)},
+			"domains/sample/topic.md":             {Data: []byte("# Topic\n\n" + text + "\n")},
+		}, config.Default())
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, ref := range c.Document("domains/sample/topic.md").References {
+			if ref.Principle != nil {
+				got = append(got, ref.Principle.Name())
+			}
+		}
+		if strings.Join(got, ", ") != want {
+			t.Errorf("%q cites %v, want %s", text, got, want)
+		}
+	}
+}
+
 func TestCitedTitles(t *testing.T) {
 	c := loadSample(t)
 	d := c.Domains[0]

@@ -26,6 +26,8 @@ func TestLead(t *testing.T) {
 		{"Status: new\n\n[Back to the top](#top)\n\n<sup>A note of five words</sup>\n\n> Set a low\n> limit.",
 			"Set a low limit.", "Set a low limit.", ""},
 		{"Set a low<!-- secret --> limit.", "Set a low limit.", "Set a low limit.", ""},
+		{"<!-- atelier:begin matrix -->\n\nA tool wrote this text.\n\n<!-- atelier:end -->\n\nSet a low limit.",
+			"Set a low limit.", "Set a low limit.", ""},
 		{"It was slow once.\n\n#### Decision\n\nSet a low limit.", "Set a low limit.", "Set a low limit.", ""},
 		{"Use one of these:\n\n- a\n- b\n\nMore.", "Use one of these:", "Use one of these:", "- a\n- b"},
 		{"Write it like this:\n\n```\nx\n```\n\nMore.", "Write it like this:", "Write it like this:", "```\nx\n```"},

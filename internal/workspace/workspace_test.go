@@ -65,6 +65,23 @@ func apply(t *testing.T, w *Workspace, changes ...source.Change) {
 	}
 }
 
+// A move is a new file and a deletion. If the write fails, the old file must still exist.
+func TestInterruptedMoveKeepsTheOldFile(t *testing.T) {
+	text := []byte("# A\n")
+	dir := folderWith(t, map[string][]byte{"a.md": text, "taken": []byte("a file where the folder should be")})
+	applied, err := open(t, Options{Dir: dir}).Apply([]source.Change{
+		{Path: "a.md", Old: text, Delete: true},
+		{Path: "b.md", New: text},
+		{Path: "taken/a.md", New: text},
+	})
+	if err == nil || len(applied) != 1 || applied[0].Path != "b.md" {
+		t.Errorf("the move should stop after its first write, but got %v and the error %v", applied, err)
+	}
+	if kept, err := os.ReadFile(filepath.Join(dir, "a.md")); string(kept) != string(text) {
+		t.Errorf("the old file is lost: %q, %v", kept, err)
+	}
+}
+
 func TestSnapshotIsImmutable(t *testing.T) {
 	const text = "# A\n\nSee [b](b.md).\n"
 	w := open(t, Options{Dir: folderWith(t, map[string]string{"a.md": text})})
