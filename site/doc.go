@@ -9,7 +9,7 @@
 //
 //   - pages renders the HTML pages. It uses markdown, highlight, and markup.
 //   - theme has the templates, styles, and scripts.
-//   - export writes the files for programs: Markdown, llms.txt, the model, the sitemap, and the feed.
+//   - export writes the files for programs: Markdown, llms.txt, the model, and the sitemap.
 //   - search has the search index and its client, and search/indexer fills the index.
 //
 // Pages, exports, and the indexer don't know each other. They take titles, URLs, and anchors from package catalog, so

@@ -77,9 +77,7 @@ func TestHostileNames(t *testing.T) {
 			t.Errorf("the path %q leaves the folder", f.Path)
 		}
 	}
-	if !Has(files, "r/in-a.html") {
-		t.Error("a sound anti-pattern has no short address")
-	}
+	Only(t, PageOf(t, files, "PERSONAS.html"), "tr", "id", "in-a")
 }
 
 // TestSearchOfFileNames checks that the search finds files with newlines or URL delimiters in their names.

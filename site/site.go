@@ -25,7 +25,7 @@ type Options struct {
 	Title string
 	// Findings are shown on the pages of their documents.
 	Findings []*diag.Diagnostic
-	// URL is the public URL of the site, or "". Canonical links, the sitemap, and the feed need it.
+	// URL is the public URL of the site, or "". Canonical links and the sitemap need it.
 	URL string
 	// Repository is the web URL of the repository, or "". Folder is the path of the corpus in the repository, and
 	// is empty or ends with "/".

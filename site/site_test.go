@@ -101,7 +101,7 @@ func TestTitles(t *testing.T) {
 	longtest.Only(t)
 	named := map[string]string{}
 	for _, f := range ownSite(t) {
-		if !strings.HasSuffix(f.Path, ".html") || strings.HasPrefix(f.Path, "r/") {
+		if !strings.HasSuffix(f.Path, ".html") {
 			continue
 		}
 		page := ParsePage(t, f.Content).Root

@@ -40,7 +40,7 @@ func TestURLsAreReserved(t *testing.T) {
 		} else {
 			files = BuildWith(t, fsys, site.Options{URL: "https://example.org/"})
 		}
-		made := map[string]bool{routes.SiteMarker: true, routes.SiteMapFile: true, routes.FeedFile: true}
+		made := map[string]bool{routes.SiteMarker: true, routes.SiteMapFile: true}
 		for _, f := range table.Files() {
 			made[routes.FoldPath(table.File(f))] = true
 		}
@@ -59,9 +59,9 @@ func TestURLsAreReserved(t *testing.T) {
 	}
 }
 
-// sometimes matches optional files, such as the diagram script and the feed. Their paths are always reserved,
+// sometimes matches optional files, such as the diagram script. Their paths are always reserved,
 // so that adding a diagram doesn't move a document.
-var sometimes = regexp.MustCompile(`^(assets/mermaid.*|changes\.html|atelier\.json|llms-full\.txt)$`)
+var sometimes = regexp.MustCompile(`^(assets/mermaid.*|atelier\.json|llms-full\.txt)$`)
 
 // clashing is a corpus in which many files compete for the same paths.
 const clashing = Small + `-- domains/sample/p1.md --

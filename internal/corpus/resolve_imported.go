@@ -75,6 +75,9 @@ func (r *resolver) markOmitted(ref *Reference) {
 	ref.Omitted = true
 	if lock.SiteURL != "" && page != "" {
 		onSite := &url.URL{Path: path.Clean("/" + page), Fragment: ref.Anchor}
+		if ref.Kind == ToAntiPattern {
+			onSite.Fragment = ref.Mention.Text // its row in the register
+		}
 		ref.OmittedURL = strings.TrimSuffix(lock.SiteURL, "/") + onSite.String()
 	}
 }

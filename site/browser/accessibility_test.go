@@ -189,7 +189,7 @@ func TestAxeOfStates(t *testing.T) {
 	b.await(`/Nothing contains/.test(` + status + `)`)
 	b.inspect("nothing found", both...)
 
-	b.visit("anti-patterns.html")
+	b.visit("review/anti-patterns.html")
 	b.filter("gauge nosuchword")
 	b.await(`!document.querySelector(".none").hidden`)
 	b.inspect("filtered to nothing", both...)

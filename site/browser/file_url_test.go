@@ -49,15 +49,13 @@ func TestFromDisk(t *testing.T) {
 	b.focusByTab(reference)
 	b.await(card + `?.textContent.includes("Heights are Measured from One Datum")`)
 
-	b.visit("anti-patterns.html")
+	b.visit("review/anti-patterns.html")
 	b.filter("datum")
-	b.await(counter + ` === "1 of 2"`)
+	b.await(counter + ` === "1 of 32"`)
 
-	// Short URLs and aliases redirect.
-	for from, to := range map[string]string{"r/tide-p1.html": "domains/tide/p1.html", "older.html": "domains/tide/first-principles.html"} {
-		b.visit(from)
-		b.await(`location.href === ` + quoted(disk.url(to)))
-	}
+	// Aliases redirect.
+	b.visit("older.html")
+	b.await(`location.href === ` + quoted(disk.url("domains/tide/first-principles.html")))
 }
 
 // follow clicks a link and waits for the page that it leads to.

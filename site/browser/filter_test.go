@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/longtest"
 )
 
@@ -20,42 +21,28 @@ func (b *tab) filter(words string) {
 	b.write(words)
 }
 
-// TestFilter checks that a list is filtered by words and by domain, and says how many
-// entries it shows.
+// TestFilter checks that a list of rules is filtered by words and by section, and says how many entries it shows.
 func TestFilter(t *testing.T) {
 	t.Parallel()
-	b := open(t, host(t, odd(t)), wide)
-	b.visit("anti-patterns.html")
-	seen := func(what string, want ...string) {
-		t.Helper()
-		got := eval[[]string](b, `[...document.querySelectorAll("main article")].filter((e) => e.checkVisibility()).map((e) => e.id)`)
-		if strings.Join(got, " ") != strings.Join(want, " ") {
-			t.Errorf("%s: %v is shown, want %v", what, got, want)
-		}
+	text := "# Port\n\n## North\n\n- Floats rise with the water.\n\n## South\n\n" + strings.Repeat("- Tie up.\n", 20)
+	cfg := config.Default()
+	cfg.Principles = []config.Selector{{Files: []string{"review/port.md"}, Each: "item"}}
+	port, err := buildWith(fstest.MapFS{"review/port.md": {Data: []byte(text)}}, cfg, everything)
+	if err != nil {
+		t.Fatal(err)
 	}
-	seen("no filter", "tide-floating-datum", "quay-single-line")
-	b.check("all are counted", counter+` === "2"`)
+	b := open(t, host(t, port), wide)
+	b.visit("r/port/index.html")
+	b.check("all are counted", counter+` === "21"`)
 	b.filter("FLOATS water")
-	b.await(counter + ` === "1 of 2"`)
-	seen("words", "tide-floating-datum")
-	b.check("a domain without entries is hidden", `document.querySelectorAll("main section:not([hidden])").length === 1`)
+	b.await(counter + ` === "1 of 21"`)
+	b.check("one entry is left", `[...document.querySelectorAll("main li")].filter((e) => e.checkVisibility()).length === 1`)
+	b.check("a section without entries is hidden", `document.querySelectorAll("main section:not([hidden])").length === 1`)
 	b.write("whale")
-	b.await(counter + ` === "0 of 2" && document.querySelector(".none").checkVisibility()`)
+	b.await(counter + ` === "0 of 21" && document.querySelector(".none").checkVisibility()`)
 	b.write(" ")
-	eval[bool](b, `(() => { const s = document.querySelector(".filter select"); s.value = "quay"; s.dispatchEvent(new Event("input", { bubbles: true })); return true; })()`)
-	b.await(counter + ` === "1 of 2"`)
-	seen("a domain", "quay-single-line")
-}
-
-func TestFilterChanges(t *testing.T) {
-	longtest.Only(t)
-	t.Parallel()
-	b := open(t, host(t, odd(t)), wide)
-	b.visit("changes.html")
-	b.filter("whale")
-	b.await(counter + `.startsWith("0 of ") && !document.querySelector(".day").checkVisibility()`)
-	b.write("tide")
-	b.await(`document.querySelector(".change:not([hidden])")?.checkVisibility() && !!document.querySelector(".change[hidden]")`)
+	eval[bool](b, `(() => { const s = document.querySelector(".filter select"); s.value = "A-2"; s.dispatchEvent(new Event("input", { bubbles: true })); return true; })()`)
+	b.await(counter + ` === "20 of 21"`)
 }
 
 // TestFilterOfTables checks that the page of a section hides the rows and the headings that don't match.

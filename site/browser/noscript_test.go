@@ -114,12 +114,11 @@ func TestGettingAboutWithoutScripts(t *testing.T) {
 	b.await(`location.hash && document.querySelector(":target")`)
 	b.follow(`.bar a.find`, "search.html")
 	b.check("the search says that it needs scripts", `document.querySelector("main").innerText.includes("needs JavaScript")`)
-	b.follow(`main a[href="index-az.html"]`, "index-az.html")
-	b.follow(`main a[href="domains/tide/p1.html"]`, "domains/tide/p1.html")
+	b.follow(`main a[href="index.html"]`, "index.html")
 
-	// A short URL redirects.
-	b.visit("r/tide-p1.html")
-	b.await(`location.href === ` + quoted(b.site.url("domains/tide/p1.html")))
+	// An alias redirects.
+	b.visit("older.html")
+	b.await(`location.href === ` + quoted(b.site.url("domains/tide/first-principles.html")))
 }
 
 // TestWithScriptsThereIsMore checks that the controls that are hidden above appear with JavaScript.
@@ -127,7 +126,7 @@ func TestWithScriptsThereIsMore(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	b := open(t, host(t, odd(t)), wide)
-	b.visit("anti-patterns.html")
+	b.visit("review/anti-patterns.html")
 	for _, selector := range []string{"button.theme", ".filter input", ".bar kbd"} {
 		b.check(selector+" is there", `document.querySelector(`+quoted(selector)+`)?.checkVisibility()`)
 	}

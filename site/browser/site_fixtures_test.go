@@ -3,6 +3,7 @@ package browser
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -41,7 +42,12 @@ var bodyKind = regexp.MustCompile(`<body class="kind-([^" ]+)`)
 
 // build renders a corpus with the given options.
 func build(fsys fs.FS, options func(*corpus.Corpus) site.Options) (*built, error) {
-	c, err := corpus.Load(context.Background(), fsys, config.Default())
+	return buildWith(fsys, config.Default(), options)
+}
+
+// buildWith is like build, with other settings than the default ones.
+func buildWith(fsys fs.FS, cfg *config.Config, options func(*corpus.Corpus) site.Options) (*built, error) {
+	c, err := corpus.Load(context.Background(), fsys, cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -99,6 +105,11 @@ func buildOdd(replaced ...string) (*built, error) {
 	for _, f := range text.Files {
 		fsys[f.Name] = &fstest.MapFile{Data: []byte(strings.NewReplacer(replaced...).Replace(string(f.Data)))}
 	}
+	// A register gets a filter only if it is long.
+	register := fsys["review/anti-patterns.md"]
+	for i := range 30 {
+		register.Data = fmt.Appendf(register.Data, "| `knot-%c%c` | C1 | | | A loose knot |\n", 'a'+i/26, 'a'+i%26)
+	}
 	return build(fsys, everything)
 }
 
@@ -130,7 +141,7 @@ func ready(t testing.TB, once func() (*built, error)) *built {
 // TestKinds checks that both sites have every kind of page, because the other tests sample pages by kind.
 func TestKinds(t *testing.T) {
 	longtest.Only(t)
-	kinds := []string{"home", "principle", "core-principle", "print", "search", "index", "missing", "redirect"}
+	kinds := []string{"home", "principle", "core-principle", "print", "search", "missing", "redirect"}
 	for _, k := range []corpus.Kind{
 		corpus.KindCore, corpus.KindFirstPrinciples, corpus.KindDerived, corpus.KindRegister,
 		corpus.KindManifest, corpus.KindRoadmap, corpus.KindPage, corpus.KindGenerated,
@@ -166,9 +177,9 @@ func TestKinds(t *testing.T) {
 // everyPage makes the long tests check all pages instead of a sample. This takes hours on a small machine.
 var everyPage = os.Getenv("ATELIER_EVERY_PAGE") != ""
 
-// series returns the name that related pages share, such as "anti-patterns" for anti-patterns/api.html.
+// series returns the name that related pages share, such as "review/checklists" for review/checklists/api.html.
 func (b *built) series(page string) string {
-	if dir := path.Dir(page); b.files[dir+".html"] != nil || dir == "domain-links" {
+	if dir := path.Dir(page); b.files[dir+".html"] != nil {
 		return dir
 	}
 	return page

@@ -52,20 +52,18 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 		}
 		out.sections[sec.Span] = def
 	}
-	if d.Domain == nil {
-		for _, a := range s.Corpus.AntiPatterns {
-			if a.Document == d && s.Corpus.AntiPattern(a.ID) == a {
-				row(a.Row.Span, a.ID)
-			}
+	for _, a := range s.Corpus.AntiPatterns {
+		if a.Document == d && s.Corpus.AntiPattern(a.ID) == a {
+			row(a.Row.Span, a.ID)
 		}
-		for _, r := range s.Corpus.Registers {
-			if r.Document != d {
-				continue
-			}
-			for _, e := range r.Entries {
-				if s.Corpus.Entry(e.ID) == e {
-					row(e.Row.Span, strings.ToLower(e.ID))
-				}
+	}
+	for _, r := range s.Corpus.Registers {
+		if r.Document != d {
+			continue
+		}
+		for _, e := range r.Entries {
+			if s.Corpus.Entry(e.ID) == e {
+				row(e.Row.Span, strings.ToLower(e.ID))
 			}
 		}
 	}

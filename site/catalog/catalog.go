@@ -5,7 +5,6 @@
 package catalog
 
 import (
-	"slices"
 	"sync"
 	"time"
 
@@ -39,8 +38,6 @@ type Catalog struct {
 	Routes *routes.Table
 	// Principles lists the principles of all domains.
 	Principles []*corpus.Principle
-	// Recent lists the documents with a known date, newest first.
-	Recent []*corpus.Document
 
 	// The other values are computed on first use, because a preview often renders only one page.
 
@@ -60,7 +57,6 @@ func New(c *corpus.Corpus, o Options) *Catalog {
 		Options:    o,
 		Corpus:     c,
 		Routes:     routes.Assign(c),
-		Recent:     newestFirst(c, o.Changes),
 		identified: make(map[*corpus.Document]func() *addedIDs, len(c.Documents)),
 	}
 	s.Navigation = sync.OnceValue(func() *nav.Tree { return nav.Build(c, s.Routes) })
@@ -77,25 +73,6 @@ func New(c *corpus.Corpus, o Options) *Catalog {
 		s.Title = s.ownTitle()
 	}
 	return s
-}
-
-// newestFirst returns the documents whose last change is known, ordered by the time of that change.
-func newestFirst(c *corpus.Corpus, changes map[string]Change) []*corpus.Document {
-	var dated []*corpus.Document
-	for _, d := range c.Documents {
-		if _, known := changes[d.Path]; known {
-			dated = append(dated, d)
-		}
-	}
-	slices.SortStableFunc(dated, func(a, b *corpus.Document) int {
-		return changes[b.Path].Time.Compare(changes[a.Path].Time)
-	})
-	return dated
-}
-
-// HasFeed reports whether the site has a feed, which needs the site's URL and the dates of changes.
-func (s *Catalog) HasFeed() bool {
-	return s.URL != "" && len(s.Recent) > 0
 }
 
 // ReadingOrder returns the core document, then the documents of each domain, then the rest by path.

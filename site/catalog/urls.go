@@ -10,17 +10,22 @@ import (
 // DocumentURL returns the page of a document.
 func (s *Catalog) DocumentURL(d *corpus.Document) string { return s.Routes.Document(d) }
 
-// PatternPage returns the page that lists an anti-pattern, or "".
-func (s *Catalog) PatternPage(a *corpus.AntiPattern) string {
-	return routes.IndexPageFor(s.Corpus, s.Routes.Indexes.AntiPatterns, a.Domain)
+// PatternLink returns the link from a page to the row of an anti-pattern, or "" if its register isn't published.
+func (s *Catalog) PatternLink(from string, a *corpus.AntiPattern) string {
+	return s.placeLink(from, a.Document, a.ID)
 }
 
-// EntryPage returns the page that lists an id and its uses.
-func (s *Catalog) EntryPage(e *corpus.Entry) string {
-	if e.Register.Kind == corpus.Decisions {
-		return s.Routes.Indexes.Decisions
+// EntryLink returns the link from a page to the row of an id, or "" if its register isn't published.
+func (s *Catalog) EntryLink(from string, e *corpus.Entry) string {
+	return s.placeLink(from, e.Register.Document, strings.ToLower(e.ID))
+}
+
+func (s *Catalog) placeLink(from string, d *corpus.Document, fragment string) string {
+	page := s.DocumentURL(d)
+	if page == "" {
+		return ""
 	}
-	return s.Routes.Indexes.IDs
+	return routes.Relative(from, page, fragment)
 }
 
 // Absolute returns the full URL of a page, or "" if the site's URL is unknown.

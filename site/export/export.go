@@ -1,5 +1,5 @@
 // Package export writes the files of a site that programs read: Markdown versions of the pages, llms.txt, the model
-// as JSON, the sitemap, and the feed.
+// as JSON, and the sitemap.
 package export
 
 import (
@@ -40,7 +40,6 @@ func Files(c *catalog.Catalog, pages, optional []string) []File {
 	add(s.exports(routes.LLMsFullFile), routes.LLMsFullFile, "all documents in one file", s.llmsFull)
 	add(s.exports(routes.ModelFile), routes.ModelFile, "the model", s.model)
 	add(c.URL != "", routes.SiteMapFile, "the sitemap", func(w io.Writer) error { return s.sitemap(pages, w) })
-	add(c.HasFeed(), routes.FeedFile, "the feed", s.feed)
 	return files
 }
 

@@ -37,7 +37,7 @@ func TestMarkdownAndModelExports(t *testing.T) {
 	if err := json.Unmarshal([]byte(ContentOf(t, files, "atelier.json")), &model); err != nil {
 		t.Fatal(err)
 	}
-	if len(model.Documents) == 0 || model.URLs.Principles["other P1"] != "domains/other/p1.html" || model.URLs.IDs["D-001"] != "decisions.html#d-001" {
+	if len(model.Documents) == 0 || model.URLs.Principles["other P1"] != "domains/other/p1.html" || model.URLs.IDs["D-001"] != "review/decisions.html#d-001" {
 		t.Errorf("the model has the addresses %v", model.URLs)
 	}
 }
@@ -78,36 +78,19 @@ func TestPublishing(t *testing.T) {
 		t.Errorf("the site map is %v", listed)
 	}
 	for address := range listed {
-		if strings.Contains(address, "/r/") || strings.Contains(address, "404") {
+		if strings.Contains(address, "older") || strings.Contains(address, "404") {
 			t.Errorf("the site map lists %s", address)
 		}
-	}
-	var feed struct {
-		Updated string `xml:"updated"`
-		Entry   []struct {
-			Title string `xml:"title"`
-		} `xml:"entry"`
-	}
-	if err := xml.Unmarshal([]byte(ContentOf(t, files, "feed.xml")), &feed); err != nil {
-		t.Fatal(err)
-	}
-	if feed.Updated != "2026-03-05T02:00:00Z" || len(feed.Entry) != 2 || feed.Entry[0].Title != "Waits — Derived Rules" {
-		t.Errorf("the feed is %v", feed)
 	}
 }
 
 func TestWithoutURLOrDates(t *testing.T) {
 	files := Build(t, Archive(Large))
-	for _, name := range []string{"sitemap.xml", "feed.xml"} {
-		if Has(files, name) {
-			t.Errorf("%s without an address", name)
-		}
+	if Has(files, "sitemap.xml") {
+		t.Error("a sitemap without an address")
 	}
 	waits := PageOf(t, files, "domains/other/waits.html")
 	if len(Find(waits, "link", "rel", "canonical"))+len(Find(waits, "time", "", ""))+len(Find(waits, "p", "class", "origin")) != 0 {
 		t.Error("the page has an address, a date or a source")
-	}
-	if Has(BuildWith(t, Archive(Large), site.Options{URL: "https://example.org/"}), "feed.xml") {
-		t.Error("a feed without dates")
 	}
 }

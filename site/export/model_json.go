@@ -3,7 +3,6 @@ package export
 import (
 	"context"
 	"io"
-	"strings"
 
 	"atelier/internal/feature/modeljson"
 	"atelier/site/routes"
@@ -38,11 +37,13 @@ func (s *exporter) model(w io.Writer) error {
 		urls.Cores[core.ID()] = routes.EscapePath(routes.CorePage(core))
 	}
 	for _, a := range s.Corpus.AntiPatterns {
-		urls.AntiPatterns[a.ID] = routes.Relative("", s.PatternPage(a), a.ID)
+		urls.AntiPatterns[a.ID] = s.PatternLink("", a)
 	}
 	for _, r := range s.Corpus.Registers {
 		for _, e := range r.Entries {
-			urls.IDs[e.ID] = routes.Relative("", s.EntryPage(e), strings.ToLower(e.ID))
+			if link := s.EntryLink("", e); link != "" {
+				urls.IDs[e.ID] = link
+			}
 		}
 	}
 	return modeljson.WriteModel(context.Background(), s.Corpus, w, urls)

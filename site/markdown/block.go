@@ -286,6 +286,9 @@ func (r *renderer) htmlBlock(n *ast.HTMLBlock) ast.Node {
 		var last ast.Node = n
 		for next := n.NextSibling(); next != nil && nodeStart(next) < g.Span.End; next = next.NextSibling() {
 			last = next
+			if next.Kind() == ast.KindHeading {
+				r.omit(next)
+			}
 		}
 		return last
 	}

@@ -33,6 +33,8 @@ type renderer struct {
 	introductionEnd int  // the offset of that heading in out, or 0
 	// excerpt is the span of [Document.Excerpt], or else empty.
 	excerpt source.Span
+	// If ids isn't nil, it collects the ids that are written.
+	ids *[]string
 }
 
 // Article renders the document for its own page, with ids but without the title. If header isn't nil, its block
@@ -75,7 +77,22 @@ func (r *renderer) id(value string) markup.Attribute {
 	if !r.ownPage {
 		return markup.Attribute{}
 	}
+	if r.ids != nil && value != "" {
+		*r.ids = append(*r.ids, value)
+	}
 	return markup.Attr("id", value)
+}
+
+// omit writes only the ids of a block, so that links into it still lead to its place. It returns the last node that
+// it consumed.
+func (r *renderer) omit(n ast.Node) ast.Node {
+	var ids []string
+	unseen := &renderer{Document: r.Document, page: r.page, ownPage: r.ownPage, ids: &ids}
+	n = unseen.block(n)
+	for _, id := range ids {
+		r.out.Element("span", "", r.id(id))
+	}
+	return n
 }
 
 // firstLeaf returns the first block in n that has a source position.

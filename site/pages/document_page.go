@@ -10,6 +10,7 @@ import (
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
@@ -36,7 +37,7 @@ type documentPage struct {
 	Text         template.HTML
 	// Children are the entries of a section whose page has no text.
 	Children []row
-	// RowFilter is nil, except on the page of a section that has long tables.
+	// RowFilter is nil, except on the page of a section or a register that has long tables.
 	RowFilter *rowFilter
 	// Derivation is the full text of the derivation header.
 	Derivation template.HTML
@@ -69,7 +70,10 @@ func (s *builder) document(d *corpus.Document) view {
 	v.ID, v.CustomID = s.renderable(d).TitleIDs()
 	introduction, sections := s.articleParts(d, url)
 	if node := s.Navigation().Node(d); node != nil && len(node.Children) > 0 {
-		s.asSectionPage(v, node, introduction+sections)
+		v.Children = s.childTiles(node, introduction+sections, url)
+		v.RowFilter = filterOf(d, v.Root)
+	} else if d.Kind == corpus.KindRegister {
+		v.RowFilter = filterOf(d, v.Root)
 	}
 	if v.Overview != nil || v.RowFilter != nil {
 		v.Introduction = v.hold(introduction)
@@ -93,22 +97,25 @@ type rowFilter struct {
 	Groups       groups[row]
 }
 
-// asSectionPage helps readers find an entry of a section: it lists the entries if the page has no text, and adds a
-// filter to long tables.
-func (s *builder) asSectionPage(v *documentPage, section *nav.Node, text template.HTML) {
-	const maxUnfiltered = 30 // rows
-	if strings.TrimSpace(string(text)) == "" {
-		for _, child := range section.Children {
-			v.Children = append(v.Children, s.nodeTile(child, v.url))
-		}
+// childTiles lists the entries of a section if its page has no text.
+func (s *builder) childTiles(section *nav.Node, text template.HTML, url string) []row {
+	if strings.TrimSpace(string(text)) != "" {
+		return nil
 	}
+	return xslices.Map(section.Children, func(child *nav.Node) row { return s.nodeTile(child, url) })
+}
+
+// filterOf returns the filter for a document with long tables, or nil.
+func filterOf(d *corpus.Document, root string) *rowFilter {
+	const maxUnfiltered = 30 // rows
 	rows := 0
-	for _, t := range section.Document.Tables {
+	for _, t := range d.Tables {
 		rows += len(t.Rows)
 	}
-	if rows > maxUnfiltered {
-		v.RowFilter = &rowFilter{Filter: "Filter the tables", Root: v.Root}
+	if rows <= maxUnfiltered {
+		return nil
 	}
+	return &rowFilter{Filter: "Filter the tables", Root: root}
 }
 
 // nameOf returns the title of a document's page. An overview uses the title of its domain or section.
@@ -130,6 +137,8 @@ func (s *builder) sectionOfSite(d *corpus.Document) string {
 		return inDomains
 	case d == s.Corpus.Core, s.DocumentURL(d) == s.matrixURL(), s.DocumentURL(d) == s.coverageURL():
 		return inMatrix
+	case s.DocumentURL(d) == s.antiPatternsURL():
+		return inAntiPatterns
 	}
 	return inDocs
 }
@@ -254,20 +263,12 @@ func (s *builder) linkedFrom(d *corpus.Document, url string) []row {
 	var out []row
 	seen := map[*corpus.Document]bool{d: true}
 	for _, ref := range s.Corpus.ReferencesTo(d) {
-		if !seen[ref.From] {
+		if !seen[ref.From] && !ref.Generated {
 			seen[ref.From] = true
 			out = append(out, row{Text: s.titleFrom(ref.From, d.Domain), URL: s.documentLink(url, ref.From)})
 		}
 	}
 	return out
-}
-
-// sectionOf returns the heading above a use, or nil if that is the title of the document.
-func sectionOf(use *corpus.Use) *parse.Section {
-	if h := use.Block.Section; h != nil && h.Level == 1 && h == use.From.Sections[0] {
-		return nil
-	}
-	return use.Block.Section
 }
 
 // finding is a finding as a page shows it.

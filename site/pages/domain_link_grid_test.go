@@ -17,10 +17,5 @@ func TestLinkGridMarksBackLinks(t *testing.T) {
 		if got := strings.Join(xslices.Map(Find(grid, "td", "", ""), TextOf), "|"); got != want {
 			t.Errorf("the cells are %q, want %q", got, want)
 		}
-		Only(t, grid, "a", "href", "domain-links/other.html#A-to-sample")
-		list := TextOf(Only(t, PageOf(t, files, "domain-links/other.html"), "section", "id", "A-to-sample"))
-		if list != "To Sample Other → Sample: Long Topic Other → Sample" {
-			t.Errorf("the links are %q", list)
-		}
 	}
 }

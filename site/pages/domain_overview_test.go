@@ -29,10 +29,8 @@ func TestSiteOfOneDomain(t *testing.T) {
 	}
 	wantHTML(t, files, "domains/tide/p1.html", `data-name="Clarity"`, ">C2 Clarity</a> (readers agree)")
 	wantHTML(t, files, "matrix/principles-matrix.html", "<span>Clarity</span>", "<span>Simplicity</span></th></tr>")
-	for _, thin := range []string{"anti-patterns.html", "requirements.html", "matrix/domain-coverage.html"} {
-		if Has(files, thin) {
-			t.Errorf("the site has the nearly empty page %s", thin)
-		}
+	if Has(files, "matrix/domain-coverage.html") {
+		t.Error("the site has a nearly empty page for the coverage")
 	}
 	menu := TextOf(Only(t, PageOf(t, files, "search.html"), "dialog", "id", "A-menu"))
 	if !strings.Contains(menu, "Gauges Principles 1One Datum") {

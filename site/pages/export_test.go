@@ -1,7 +1,4 @@
 package pages
 
-// These limits are visible to the tests in package pages_test.
-const (
-	MaxListed           = maxListed
-	MaxChangedDocuments = maxChangedDocuments
-)
+// MaxListed is visible to the tests in package pages_test.
+const MaxListed = maxListed

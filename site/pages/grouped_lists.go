@@ -35,23 +35,6 @@ func (list groups[T]) Count() (n int) {
 	return n
 }
 
-// groupByDomain groups entries in manifest order. Entries without a domain come first.
-func groupByDomain[T any](c *corpus.Corpus, entries []T, domainOf func(T) *corpus.Domain) (out groups[T]) {
-	byDomain := map[*corpus.Domain][]T{}
-	for _, e := range entries {
-		byDomain[domainOf(e)] = append(byDomain[domainOf(e)], e)
-	}
-	if general := byDomain[nil]; len(general) > 0 {
-		out.add("A-general", "General", general...)
-	}
-	for _, d := range c.Domains {
-		if len(byDomain[d]) > 0 {
-			out.add(routes.DomainSlug(c, d), catalog.DomainTitle(d), byDomain[d]...)
-		}
-	}
-	return out
-}
-
 // documentLink returns the link from a page to a document.
 func (s *plan) documentLink(from string, d *corpus.Document) string {
 	return routes.Relative(from, s.DocumentURL(d), "")

@@ -71,7 +71,7 @@ func TestHeadingLevels(t *testing.T) {
 		}
 	}
 	for _, f := range files {
-		if !strings.HasSuffix(f.Path, ".html") || strings.HasPrefix(f.Path, "r/") {
+		if !strings.HasSuffix(f.Path, ".html") {
 			continue
 		}
 		last := byte('0')

@@ -37,8 +37,6 @@ type homePage struct {
 	Groups      []homeGroup
 	Review      string // the URL of the review page
 	Questions   []row
-	Changes     string
-	Lately      []changed
 }
 
 // A chain shows one principle with its reason, a violation, and a section that applies it.
@@ -57,12 +55,6 @@ type homeGroup struct {
 	ID, Title string
 	More      *row
 	Rows      []row
-}
-
-// changed is a document with the date of its last change.
-type changed struct {
-	row
-	Date, Day string
 }
 
 // maxDomains is the maximum number of domains on the home page.
@@ -104,8 +96,6 @@ func (s *builder) home() view {
 	p.Groups = append(p.Groups, s.homeContents()...)
 	p.Review = s.index.Checklists
 	p.Questions = s.homeQuestions(url)
-	p.Changes = s.changesURL()
-	p.Lately = s.recentlyChanged(url, 6)
 	return p
 }
 
@@ -176,8 +166,7 @@ func (s *plan) chainByAntiPattern() (best *corpus.Principle, broken row) {
 		for _, ref := range a.Breaches {
 			if s.makesBetterChain(ref.Principle, best) {
 				best = ref.Principle
-				link := routes.Relative("", s.PatternPage(a), a.ID)
-				broken = row{Text: catalog.PatternName(a), URL: link, Below: firstClause(a.Summary)}
+				broken = row{Text: catalog.PatternName(a), URL: s.PatternLink("", a), Below: firstClause(a.Summary)}
 			}
 		}
 	}
@@ -347,24 +336,6 @@ func reviewedBy(d *corpus.Document, cell *parse.Block) []*corpus.Domain {
 		}
 	}
 	return domains
-}
-
-// recentlyChanged returns the most recently changed documents.
-func (s *builder) recentlyChanged(url string, most int) []changed {
-	documents := slices.DeleteFunc(slices.Clone(s.Recent), func(d *corpus.Document) bool { return !d.InFormatDomain() })
-	var out []changed
-	for _, d := range documents[:min(len(documents), most)] {
-		at := s.Changes[d.Path].Time.UTC()
-		text := s.NameIn(d)
-		in := catalog.DomainTitle(d.Domain)
-		if d == d.Domain.First {
-			text = in
-			in = "Overview"
-		}
-		link := row{Text: text, URL: s.documentLink(url, d), Below: in}
-		out = append(out, changed{link, at.Format("2006-01-02"), at.Format("2 Jan")})
-	}
-	return out
 }
 
 func count(n int, word string) string { return plaintext.Count(n, word) }

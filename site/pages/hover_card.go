@@ -33,7 +33,7 @@ func (s *plan) coreCard(number int) []markup.Attribute {
 // entryCard returns the card of a register entry, with its reason or else its status.
 func entryCard(e *corpus.Entry) []markup.Attribute {
 	text := e.Status
-	if cell := reasonCell(e); cell != nil {
+	if cell := cmp.Or(e.Cell("why"), e.Cell("reason"), e.Cell("rationale")); cell != nil {
 		text = cmp.Or(cell.Prose.Text, text)
 	}
 	return newCard(e.ID, e.Title, text)

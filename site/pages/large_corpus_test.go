@@ -78,7 +78,6 @@ func TestIndexPagesSplitByDomain(t *testing.T) {
 	files := Build(t, Archive(register+text))
 	Crawl(t, files, "")
 	for name, want := range map[string]string{
-		"anti-patterns.html": `href="anti-patterns/d07.html"`, "anti-patterns/d07.html": `id="d07-wait"`,
 		"review/checklists.html": `href="checklists/d07.html"`, "review/checklists/d07.html": "A wait without an end",
 	} {
 		if page := ContentOf(t, files, name); !strings.Contains(page, want) || strings.Contains(page, "d08-wait") {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
@@ -163,7 +164,6 @@ const (
 	inAntiPatterns = "Anti-patterns"
 	inReview       = "Review a change"
 	inMatrix       = "Matrix"
-	inChanges      = "Changes"
 	inDocs         = "Docs"
 )
 
@@ -188,7 +188,6 @@ type shell struct {
 	HasPrinciples           bool
 	Branding                branding
 	Site, Home, Placeholder string
-	Feed                    bool
 	Bar, Foot               []row
 	Built                   *origin
 
@@ -205,7 +204,7 @@ func (s *builder) shell(key shellKey) *shell {
 		return known.(*shell)
 	}
 	out := &shell{
-		shellKey: key, Site: s.Title, Home: key.Root + routes.HomePage, Placeholder: s.placeholder(), Feed: s.HasFeed(),
+		shellKey: key, Site: s.Title, Home: key.Root + routes.HomePage, Placeholder: s.placeholder(),
 		Bar: s.bar(key.Root, key.section), Foot: s.foot(key.Root), Built: s.lastChange(),
 	}
 	out.HasPrinciples = s.Corpus.HasDomains()
@@ -239,10 +238,9 @@ func (s *builder) bar(root, section string) []row {
 	}
 	return append(domain, siteLinks(root, section, []siteLink{
 		{inDomains, s.index.Domains},
-		{inAntiPatterns, s.index.AntiPatterns},
+		{inAntiPatterns, s.antiPatternsURL()},
 		{inReview, s.index.Checklists},
 		{inMatrix, s.matrixURL()},
-		{inChanges, s.changesURL()},
 		{inDocs, s.docsURL()},
 	})...)
 }
@@ -255,13 +253,42 @@ func (s *builder) docsURL() string {
 	return ""
 }
 
+// antiPatternsURL returns the page of the first register of anti-patterns, or "".
+func (s *builder) antiPatternsURL() string {
+	if len(s.Corpus.AntiPatterns) == 0 {
+		return ""
+	}
+	return s.DocumentURL(s.Corpus.AntiPatterns[0].Document)
+}
+
+// decisionsURL returns the page of the first register of decisions, or "".
+func (s *builder) decisionsURL() string {
+	for _, r := range s.Corpus.Registers {
+		if r.Kind == corpus.Decisions && len(r.Entries) > 0 {
+			return s.DocumentURL(r.Document)
+		}
+	}
+	return ""
+}
+
+// lastChange returns the newest change of any document, or nil.
+func (s *builder) lastChange() *origin {
+	var newest time.Time
+	for _, c := range s.Changes {
+		if c.Time.After(newest) {
+			newest = c.Time
+		}
+	}
+	if newest.IsZero() {
+		return nil
+	}
+	return &origin{Date: newest.UTC().Format(time.DateOnly), Changed: newest.UTC().Format("2 January 2006")}
+}
+
 // foot returns the links of the footer.
 func (s *builder) foot(root string) []row {
 	return siteLinks(root, "", []siteLink{
-		{"Index from A to Z", routes.AlphabetPage},
-		{"Decision index", s.index.Decisions},
-		{"Requirements", s.index.IDs},
-		{"Phases", s.index.Phases},
+		{"Decisions", s.decisionsURL()},
 		{"For language models", routes.LLMsFile},
 	})
 }

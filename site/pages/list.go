@@ -40,10 +40,6 @@ func (s *builder) contentPages() []Page {
 	}
 	out = append(out, s.collections()...)
 	out = append(out, Page{URL: routes.SearchPage, Source: "the search page", render: (*builder).searchPage})
-	for i, url := range s.index.Alphabet {
-		render := func(s *builder) view { return s.indexPage(i) }
-		out = append(out, Page{URL: url, Source: "the index from A to Z", render: render})
-	}
 	return out
 }
 
@@ -60,32 +56,13 @@ func (s *builder) collections() []Page {
 		}
 	}
 	add(s.index.Domains, (*builder).domainsPage)
-	for _, from := range s.index.DomainLinks {
-		add(from.URL, func(s *builder) view { return s.domainLinksPage(from) })
-	}
 	add(s.index.Checklists, (*builder).reviewPage)
-	add(s.index.AntiPatterns, func(s *builder) view { return s.antiPatternsPage(s.index.AntiPatterns) })
 	if routes.SplitsIndexPages(s.Corpus) {
-		patterns := s.patternCounts()
 		for _, d := range s.Corpus.Domains {
-			if patterns[d] > 0 {
-				page := routes.IndexPageFor(s.Corpus, s.index.AntiPatterns, d)
-				add(page, func(s *builder) view { return s.antiPatternsPage(page) })
-			}
 			page := routes.IndexPageFor(s.Corpus, s.index.Checklists, d)
 			add(page, func(s *builder) view { return s.domainReviewPage(page, d) })
 		}
 	}
-	add(s.changesURL(), (*builder).changesPage)
-	add(s.index.Decisions, func(s *builder) view {
-		isDecisions := func(k corpus.RegisterKind) bool { return k == corpus.Decisions }
-		return s.registerOf(s.index.Decisions, "Decision index", isDecisions)
-	})
-	add(s.index.IDs, func(s *builder) view {
-		isOther := func(k corpus.RegisterKind) bool { return k != corpus.Decisions }
-		return s.registerOf(s.index.IDs, "Requirements and ideas", isOther)
-	})
-	add(s.index.Phases, (*builder).phasesPage)
 	for _, d := range s.Corpus.Domains {
 		if d.Selected() {
 			add(routes.RuleListPage(d), func(s *builder) view { return s.ruleList(d) })

@@ -8,6 +8,7 @@ import (
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/matrix"
+	"atelier/internal/feature/review"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markdown"
@@ -168,8 +169,12 @@ func (p *placement) Violation(line int) (template.HTML, bool) {
 	return description, true
 }
 
-// Generated implements [markdown.Page].
+// Generated implements [markdown.Page]. The site has a better checklist than a block, so that becomes a link.
 func (p *placement) Generated(name string) (template.HTML, bool) {
+	if review.Known(name) && p.s.index.Checklists != "" {
+		url := routes.Relative(p.url, p.s.index.Checklists, "")
+		return links("<p>The principles to check are in ", []row{{Text: "the checklist", URL: url}}, ".</p>\n"), true
+	}
 	return p.s.generated(name, p.url), matrix.Known(name)
 }
 

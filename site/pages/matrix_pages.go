@@ -96,7 +96,7 @@ func (s *builder) tableLinks(from string) (out []row) {
 	if s.coverageURL() == "" && !routes.HasDocumentAt(s.Corpus, routes.MatrixPage(s.Corpus)) {
 		add("Coverage", coverageSentence, s.matrixURL(), "A-coverage")
 	}
-	if len(s.index.DomainLinks) > 0 {
+	if s.hasLinkGrid() {
 		add("Links between domains", "Which domain links to which, in one grid.", s.index.Domains, "A-links")
 	}
 	return out
@@ -271,7 +271,7 @@ func (s *builder) gaps(page string) (out groups[row]) {
 		named := slices.ContainsFunc(s.Corpus.Uses(a.ID), func(use *corpus.Use) bool { return use.From.Domain != nil })
 		if a.Domain != nil && !named && s.Corpus.AntiPattern(a.ID) == a {
 			out.add("patterns", "Anti-patterns that no document mentions",
-				row{Text: catalog.PatternName(a), URL: routes.Relative(page, s.PatternPage(a), a.ID)})
+				row{Text: catalog.PatternName(a), URL: s.PatternLink(page, a)})
 		}
 	}
 	for _, d := range s.Corpus.Documents {

@@ -60,12 +60,10 @@ type plan struct {
 	// definitions has the principles that each document defines.
 	definitions map[*corpus.Document][]*parse.Definition
 	// These values are computed on first use, because a preview often renders only one page.
-	docsByRequirement func() map[string][]*corpus.Document
-	derivedCounts     func() map[int]int
-	alphabet          func() []indexEntry
-	renderables       map[*corpus.Document]func() *renderable
-	cards             sync.Map // by principle, or by the number of a core principle
-	shells            sync.Map // by shellKey
+	derivedCounts func() map[int]int
+	renderables   map[*corpus.Document]func() *renderable
+	cards         sync.Map // by principle, or by the number of a core principle
+	shells        sync.Map // by shellKey
 }
 
 var templates = sync.OnceValue(func() *template.Template {
@@ -92,9 +90,7 @@ func New(c *catalog.Catalog, o Options) *Set {
 	for _, p := range c.Principles {
 		s.definitions[p.Document] = append(s.definitions[p.Document], p.Definition)
 	}
-	s.docsByRequirement = sync.OnceValue(func() map[string][]*corpus.Document { return docsByRequirement(c.Corpus) })
 	s.derivedCounts = sync.OnceValue(s.countDerived)
-	s.alphabet = sync.OnceValue(s.indexEntries)
 	for _, d := range c.Corpus.WithUnlisted() {
 		s.renderables[d] = sync.OnceValue(func() *renderable { return s.newRenderable(d) })
 	}
@@ -120,10 +116,10 @@ func (s *Set) Content() []Page { return s.builder.contentPages() }
 // Unlisted lists the pages of unlisted documents.
 func (s *Set) Unlisted() []Page { return xslices.Map(s.builder.Corpus.Unlisted, s.builder.pageOf) }
 
-// Signposts lists the pages that only lead elsewhere: the 404 page, permalinks, and former URLs.
+// Signposts lists the pages that only lead elsewhere: the 404 page, aliases, and former URLs.
 func (s *Set) Signposts() []Page {
 	notFound := Page{URL: routes.NotFoundPage, Source: "the 404 page", write: (*builder).hostedMissing}
-	return slices.Concat([]Page{notFound}, s.builder.permalinks(), s.builder.aliases(), s.builder.formerPages())
+	return slices.Concat([]Page{notFound}, s.builder.aliases(), s.builder.formerPages())
 }
 
 // Write renders a page.

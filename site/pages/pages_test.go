@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"atelier/internal/feature/genblock"
+	"atelier/internal/feature/review"
 	. "atelier/site/sitetest"
 )
 
@@ -55,28 +57,29 @@ func TestBlankRows(t *testing.T) {
 	}
 }
 
-func TestRegisterPages(t *testing.T) {
+// TestIDsLinkToTheirRegisters checks that the author's documents are the only pages for ids and anti-patterns.
+func TestIDsLinkToTheirRegisters(t *testing.T) {
 	files := Build(t, Archive(Large))
-	for _, at := range []struct {
-		page, id string
-		want     []string
-	}{
-		{"decisions.html", "d-001", []string{"Timers are compared", "D-001", "accepted", "Waits: Which Timer"}},
-		{"anti-patterns.html", "other-endless-wait", []string{"Endless wait", "A wait without an end", "Instead: Waits", "P1Waits are Bounded", "Sample P2Order is Declared"}},
-		{"requirements.html", "atelier-1", []string{"Messages", "complete"}},
-		{"requirements.html", "atelier-2", []string{"Order", "met by Other"}},
-	} {
-		text := TextOf(Only(t, PageOf(t, files, at.page), "article", "id", at.id))
-		for _, want := range at.want {
-			if !strings.Contains(text, want) {
-				t.Errorf("the entry of %s lacks %q: %s", at.id, want, text)
-			}
-		}
+	Crawl(t, files, "")
+	wantHTML(t, files, "domains/other/waits.html", `href="../../review/decisions.html#d-001"`, `data-name="Timers are compared"`)
+	wantHTML(t, files, "domains/other/p1.html", `href="../../review/anti-patterns.html#other-endless-wait"`)
+	wantHTML(t, files, "ROADMAP.html", `href="#atelier-1"`)
+	wantHTML(t, files, "index.html", `<a href="review/anti-patterns.html">Anti-patterns</a>`, `<a href="review/decisions.html">Decisions</a>`)
+	wantHTML(t, files, "review/anti-patterns.html", `aria-current="true">Anti-patterns</a>`)
+}
+
+func TestChecklistBlockBecomesALink(t *testing.T) {
+	block, _ := review.Render(Load(t, Archive(Large)), review.PeerChecklist)
+	files := Build(t, Archive(Large+"-- review/peers.md --\n# Peers\n\nAsk why.\n\n<!-- atelier:begin peer-checklist -->"+
+		genblock.WithNotice(block)+"<!-- atelier:end -->\n\nThen [approve](#other).\n"))
+	Crawl(t, files, "")
+	article := Only(t, PageOf(t, files, "review/peers.html"), "article", "", "")
+	if got := TextOf(article); got != "Ask why. The principles to check are in the checklist. Then approve." {
+		t.Errorf("the text is %q", got)
 	}
-	for register, target := range map[string]string{"review/decisions.html": "../decisions.html#d-001", "review/anti-patterns.html": "../anti-patterns.html#other-endless-wait"} {
-		if len(Find(PageOf(t, files, register), "a", "href", target)) != 1 {
-			t.Errorf("the row of %s does not lead to %s", register, target)
-		}
+	Only(t, article, "a", "href", "checklists.html")
+	if !strings.Contains(ContentOf(t, files, "review/peers.md"), "Waits are Bounded") {
+		t.Error("the Markdown copy lacks the block")
 	}
 }
 
@@ -143,7 +146,7 @@ func wantHTML(t *testing.T, files []File, page string, parts ...string) {
 	}
 }
 
-func TestDecisionsShowReasonsAndReferences(t *testing.T) {
+func TestMarginNoteLinksToADecision(t *testing.T) {
 	files := Build(t, Archive(begun+`-- review/decisions.md --
 # Decisions
 
@@ -152,28 +155,10 @@ func TestDecisionsShowReasonsAndReferences(t *testing.T) {
 | D-001 | Compare | table | |
 | D-002 | One ledger | | |
 | D-003 | Cents | | Floats round. |
-
-**D-001.** Tables show gaps.
-
-## D-002: One ledger
-
-Two would disagree.
-
-## Other topics
 -- domains/payments/books.md --
 # Books
 
 ## Ledger (D-001, D-002)
 `))
-	for id, want := range map[string]string{
-		"d-001": "Tables show gaps. requires a table Mentioned in 1 place Books: Ledger",
-		"d-002": "D-002 Two would disagree. Mentioned in 1 place Books: Ledger",
-		"d-003": "Floats round.",
-	} {
-		if got := TextOf(Only(t, PageOf(t, files, "decisions.html"), "article", "id", id)); !strings.HasSuffix(got, want) {
-			t.Errorf("%s is %q, want the end %q", id, got, want)
-		}
-	}
-	wantHTML(t, files, "domains/payments/books.html", `<p class="note"><a class="entry" href="../../decisions.html#d-002"><b>D-002</b>One ledger</a></p>`)
-	wantHTML(t, files, "index-az.html", ">One ledger</a><p>D-002</p>")
+	wantHTML(t, files, "domains/payments/books.html", `<p class="note"><a class="entry" href="../../review/decisions.html#d-002"><b>D-002</b>One ledger</a></p>`)
 }

@@ -21,7 +21,8 @@ type principlePage struct {
 	Text    template.HTML
 	Keeps   groups[row]
 	Breaks  groups[breakRow]
-	Depends groups[row]
+	// AppliedBy are the documents that derive from it.
+	AppliedBy []row
 	// BuildsOn are the principles of other domains that its text refers to.
 	BuildsOn []row
 	// Source links a selected rule to its place in its document. LongTitle means that its title needs smaller type.
@@ -56,7 +57,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Text = v.hold(s.statement(p, url))
 	v.Keeps = s.applyingSections(p, url)
 	v.Breaks = s.violationsByDocument(p, url)
-	v.Depends = s.dependents(p, url)
+	v.AppliedBy = s.applyingDocuments(p, url)
 	v.BuildsOn = s.buildsOn(p, url)
 	v.Contents = contentsOf(v)
 	if d.Selected() {
@@ -80,8 +81,8 @@ func contentsOf(v *principlePage) []row {
 	if len(v.Breaks) > 0 {
 		out = append(out, row{Text: "What breaks it", URL: "#A-breaks"})
 	}
-	if len(v.Depends) > 0 {
-		out = append(out, row{Text: "What depends on it", URL: "#A-depends"})
+	if len(v.AppliedBy) > 0 {
+		out = append(out, row{Text: "Applied by", URL: "#A-depends"})
 	}
 	return out
 }
@@ -202,31 +203,17 @@ func (s *builder) patternOf(v *corpus.Violation, url string) *row {
 	if a == nil {
 		return nil
 	}
-	return &row{Text: strings.ToLower(catalog.PatternName(a)), URL: routes.Relative(url, s.PatternPage(a), a.ID)}
+	return &row{Text: strings.ToLower(catalog.PatternName(a)), URL: s.PatternLink(url, a)}
 }
 
-// dependents returns the documents that apply a principle, directly or indirectly.
-func (s *builder) dependents(p *corpus.Principle, url string) groups[row] {
-	var out groups[row]
+// applyingDocuments returns the documents whose derivation header names a principle.
+func (s *builder) applyingDocuments(p *corpus.Principle, url string) []row {
+	var out []row
 	seen := map[*corpus.Document]bool{p.Document: true}
-	add := func(title string, d *corpus.Document) {
-		if !seen[d] {
-			seen[d] = true
-			out.add(title, title, row{Text: s.titleFrom(d, p.Domain), URL: s.documentLink(url, d)})
-		}
-	}
-	var through []*corpus.Document
 	for _, ref := range s.Corpus.Citations(p) {
-		if ref.Role == corpus.InHeader && !slices.Contains(through, ref.From) {
-			add("Applied by", ref.From)
-			through = append(through, ref.From)
-		}
-	}
-	for _, d := range through {
-		for _, ref := range s.Corpus.ReferencesTo(d) {
-			if ref.From.InFormatDomain() && ref.From.Domain != p.Domain && ref.Role == corpus.InHeader {
-				add("Applied indirectly by", ref.From)
-			}
+		if d := ref.From; ref.Role == corpus.InHeader && !seen[d] {
+			seen[d] = true
+			out = append(out, row{Text: s.titleFrom(d, p.Domain), URL: s.documentLink(url, d)})
 		}
 	}
 	return out

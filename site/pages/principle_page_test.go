@@ -32,7 +32,7 @@ func TestPrinciplePageSaysWhyAndShowsHow(t *testing.T) {
 		{"ul", "class", "because", "C1 Correctnessa hang is wrong"},
 		{"section", "id", "A-keeps", "How to follow it1 Waits Which Timer table, example"},
 		{"section", "id", "A-breaks", "What breaks it2 Overview Wait with timeout=0 endless wait Waits No clock"},
-		{"aside", "class", "depends", "What depends on it Applied byWaits What it builds on Sample P1"},
+		{"aside", "class", "depends", "Applied by Waits What it builds on Sample P1"},
 	} {
 		if got := TextOf(Only(t, p1, at.tag, at.attribute, at.value)); got != at.want {
 			t.Errorf("%s is %q, want %q", at.value, got, at.want)

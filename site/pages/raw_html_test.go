@@ -165,7 +165,7 @@ func TestFrontMatterTitle(t *testing.T) {
 		if got != want {
 			t.Errorf("%s has the title and headings %q, want %q", name, got, want)
 		}
-		for _, other := range []string{"index.html", "index-az.html", "llms.txt", "wiki/" + name + ".html"} {
+		for _, other := range []string{"index.html", "llms.txt", "wiki/" + name + ".html"} {
 			if text := ContentOf(t, files, other); !strings.Contains(text, title) && !strings.Contains(text, strings.ReplaceAll(title, "&", "&amp;")) {
 				t.Errorf("%s doesn't name %q", other, title)
 			}

@@ -2,10 +2,8 @@ package pages
 
 import (
 	"io"
-	"strings"
 
 	"atelier/internal/base/xslices"
-	"atelier/site/catalog"
 	"atelier/site/routes"
 )
 
@@ -13,42 +11,19 @@ import (
 const movedTitle = "This page has moved"
 
 // redirect returns a page that redirects without JavaScript.
-func (s *builder) redirect(url, source, target, fragment, title string) Page {
+func (s *builder) redirect(url, source, target string) Page {
 	return Page{URL: url, Source: source, write: func(s *builder, w io.Writer) error {
 		return templates().ExecuteTemplate(w, "redirect.html", struct {
 			Title, Link, Root, Canonical string
-		}{title, routes.Relative(url, target, fragment), routes.RootOf(url), s.canonical(target)})
+		}{movedTitle, routes.Relative(url, target, ""), routes.RootOf(url), s.canonical(target)})
 	}}
-}
-
-// permalinks returns the permalinks in r/, such as r/messaging-p4.html and r/c5.html.
-func (s *builder) permalinks() []Page {
-	var out []Page
-	add := func(short routes.Permalink, target, fragment, title string) {
-		out = append(out, s.redirect(short.Path, "the short address of "+title, target, fragment, title))
-	}
-	for _, short := range routes.Permalinks(s.Corpus) {
-		switch {
-		case short.Principle != nil:
-			p := short.Principle
-			add(short, routes.PrinciplePage(p), "", p.Name()+" "+catalog.Brief(p.Title))
-		case short.Core != nil:
-			add(short, routes.CorePage(short.Core), "", short.Core.ID()+" "+catalog.Brief(short.Core.Title))
-		case short.AntiPattern != nil:
-			add(short, s.PatternPage(short.AntiPattern), short.AntiPattern.ID, short.AntiPattern.ID)
-		case short.Entry != nil:
-			e := short.Entry
-			add(short, s.EntryPage(e), strings.ToLower(e.ID), e.ID+" "+catalog.Brief(e.Title))
-		}
-	}
-	return out
 }
 
 // aliases returns redirects for the old paths in front matter. `atelier check` reports paths that are taken.
 func (s *builder) aliases() []Page {
 	var out []Page
 	for _, a := range s.Routes.Aliases() {
-		out = append(out, s.redirect(a.Path, "an alias of "+a.Document.Path, s.DocumentURL(a.Document), "", movedTitle))
+		out = append(out, s.redirect(a.Path, "an alias of "+a.Document.Path, s.DocumentURL(a.Document)))
 	}
 	return out
 }
@@ -58,7 +33,7 @@ func (s *builder) formerPages() []Page {
 	const source = "a former name"
 	return xslices.Map(s.Routes.FormerPages(), func(old routes.FormerPage) Page {
 		if old.Retired == nil {
-			return s.redirect(old.Path, source, old.Target, "", movedTitle)
+			return s.redirect(old.Path, source, old.Target)
 		}
 		write := func(s *builder, w io.Writer) error { return s.retiredPage(old, w) }
 		return Page{URL: old.Path, Source: source, write: write}

@@ -12,9 +12,7 @@ import (
 func TestRedirects(t *testing.T) {
 	files := Build(t, Archive(Large))
 	for name, want := range map[string]string{
-		"r/other-p1.html": "../domains/other/p1.html", "r/c1.html": "../domains/core/c1.html", "r/d-001.html": "../decisions.html#d-001",
-		"r/other-endless-wait.html": "../anti-patterns.html#other-endless-wait",
-		"old/other.html":            "../domains/other/first-principles.html", "older.html": "domains/other/first-principles.html",
+		"old/other.html": "../domains/other/first-principles.html", "older.html": "domains/other/first-principles.html",
 	} {
 		page := PageOf(t, files, name)
 		if len(Find(page, "a", "href", want)) != 1 || len(Find(page, "meta", "content", "0; url="+want)) != 1 {

@@ -24,10 +24,6 @@ func (s *builder) referenceTargets(d *corpus.Document) []*referenceTarget {
 		if m == nil {
 			continue
 		}
-		if page, fragment := s.indexEntry(ref); page != "" {
-			out = append(out, &referenceTarget{Span: ref.Span, ref: ref, page: page, fragment: fragment})
-			continue
-		}
 		if m.Definition || ref.Role == corpus.Defines {
 			continue
 		}
@@ -79,21 +75,8 @@ type referenceTarget struct {
 	// Either ref or standard is set.
 	ref      *corpus.Reference
 	standard *standards.Entry
-	// If set, page and fragment override the target of the reference.
-	page, fragment string
 	// label, if any, is shown instead of the text.
 	label string
-}
-
-// indexEntry links the row that defines an id to the list of its uses. For other references, it returns "".
-func (s *builder) indexEntry(ref *corpus.Reference) (page, fragment string) {
-	switch {
-	case ref.AntiPattern != nil && len(ref.AntiPattern.Cells) > 0 && ref.AntiPattern.Cells[0] == ref.Mention.Block:
-		return s.PatternPage(ref.AntiPattern), ref.AntiPattern.ID
-	case ref.Entry != nil && ref.Entry.Mention == ref.Mention:
-		return s.EntryPage(ref.Entry), strings.ToLower(ref.Entry.ID)
-	}
-	return "", ""
 }
 
 // withTitle extends the link of a citation to the title after its number.
@@ -118,12 +101,6 @@ func (p *placement) reference(t *referenceTarget) *markdown.Reference {
 		return m
 	}
 	ref := t.ref
-	if t.page != "" {
-		m.URL = routes.Relative(p.url, t.page, t.fragment)
-		m.Class = "ref"
-		m.Tooltip = "all references"
-		return m
-	}
 	if page, fragment, ok := p.s.target(ref); ok {
 		if page == p.url && fragment == "" && !p.ownPage {
 			m.Class = "here"
@@ -210,8 +187,6 @@ func (s *builder) target(ref *corpus.Reference) (page, fragment string, ok bool)
 		return routes.PrinciplePage(ref.Principle), "", true
 	case ref.Core != nil:
 		return routes.CorePage(ref.Core), "", true
-	case ref.Entry != nil && ref.Entry.Register.Kind == corpus.Decisions && s.index.Decisions != "":
-		return s.index.Decisions, strings.ToLower(ref.Entry.ID), true
 	case ref.Asset:
 		page = s.Routes.File(ref.Path)
 		return page, ref.Anchor, page != "" // files that are only named in code spans aren't copied

@@ -12,54 +12,6 @@ import (
 	"atelier/internal/parse"
 )
 
-// A Permalink is a stable short link, such as r/messaging-p4.html. One of its targets is set.
-type Permalink struct {
-	Path        string
-	Principle   *corpus.Principle
-	Core        *corpus.Core
-	AntiPattern *corpus.AntiPattern
-	Entry       *corpus.Entry
-}
-
-// Permalinks returns the short links under r/. If names clash, principles come first, followed
-// by core principles, anti-patterns, and ids.
-func Permalinks(c *corpus.Corpus) []Permalink {
-	var out []Permalink
-	taken := map[string]bool{}
-	add := func(name string, s Permalink) {
-		s.Path = "r/" + name + ".html"
-		if !taken[FoldPath(s.Path)] {
-			taken[FoldPath(s.Path)] = true
-			out = append(out, s)
-		}
-	}
-	for _, d := range c.FormatDomains() { // the page of a selected rule is a short link itself
-		for _, p := range d.Principles {
-			if !p.IsDuplicate() {
-				add(DomainSlug(c, d)+"-"+p.Anchor(), Permalink{Principle: p})
-			}
-		}
-	}
-	for _, core := range c.Cores {
-		if c.CoreByNumber(core.Number) == core {
-			add(core.Anchor(), Permalink{Core: core})
-		}
-	}
-	for _, a := range c.AntiPatterns {
-		if c.AntiPattern(a.ID) == a {
-			add(a.ID, Permalink{AntiPattern: a})
-		}
-	}
-	for _, r := range c.Registers {
-		for _, e := range r.Entries {
-			if c.Entry(e.ID) == e {
-				add(strings.ToLower(e.ID), Permalink{Entry: e})
-			}
-		}
-	}
-	return out
-}
-
 // A Table records where everything is published. Built-in pages choose first, followed by
 // documents, files, and aliases. On a clash, a document or file is renamed and an alias is dropped.
 type Table struct {
@@ -167,13 +119,10 @@ func (t *Table) reserve(c *corpus.Corpus) {
 		HomePage:     "the home page",
 		NotFoundPage: "the 404 page",
 		SearchPage:   "the search page",
-		AlphabetPage: "the A–Z index",
-		ChangesPage:  "the changes page",
 		LLMsFile:     "a file for language models",
 		LLMsFullFile: "a file for language models",
 		ModelFile:    "the JSON model",
 		SiteMapFile:  "the sitemap",
-		FeedFile:     "the feed",
 		".nojekyll":  "a file for web hosts",
 		SiteMarker:   "its marker file",
 	} {
@@ -185,19 +134,15 @@ func (t *Table) reserve(c *corpus.Corpus) {
 	if c.Config.Site.Accent != "" {
 		t.claim(AccentStylesheet, "a built-in file")
 	}
-	indexes := t.Indexes
-	for _, page := range indexes.all {
+	if page := t.Indexes.Domains; page != "" {
 		t.claim(page, "an index of all documents")
 	}
-	for _, page := range []string{indexes.Checklists, indexes.AntiPatterns} {
+	if page := t.Indexes.Checklists; page != "" {
+		t.claim(page, "an index of all documents")
+		t.claim(MarkdownURL(page), "an index of all documents, as Markdown")
 		for _, d := range c.Domains {
-			if page != "" {
-				t.claim(IndexPageFor(c, page, d), "an index of all documents")
-			}
+			t.claim(IndexPageFor(c, page, d), "an index of all documents")
 		}
-	}
-	if indexes.Checklists != "" {
-		t.claim(MarkdownURL(indexes.Checklists), "an index of all documents, as Markdown")
 	}
 	if len(c.Domains) > 0 {
 		for _, page := range []string{MatrixPage(c), CoveragePage(c)} {
@@ -222,9 +167,6 @@ func (t *Table) reserve(c *corpus.Corpus) {
 	}
 	for _, core := range c.Cores {
 		withMarkdown(CorePage(core), "the page for "+core.ID())
-	}
-	for _, s := range Permalinks(c) {
-		t.claim(s.Path, "a short link")
 	}
 }
 

@@ -33,46 +33,36 @@ func (t *Table) assignFormerPages(c *corpus.Corpus) {
 		return
 	}
 	pages := map[string]FormerPage{}
-	isPrinciple := map[string]bool{}
 	for _, f := range c.FormerNames {
 		now, last := c.Successor(f.Former)
 		if url := formerURL(c, f.Former); url != "" && last != nil {
 			pages[url] = t.successorPage(c, now, last)
-			isPrinciple[url] = f.Former.Kind == corpus.PrincipleName
 		}
 	}
 	for _, url := range t.pages {
 		pages[url] = FormerPage{Target: url}
-	}
-	for _, d := range c.Domains {
-		for _, p := range d.Principles {
-			isPrinciple[PrinciplePage(p)] = true
-		}
 	}
 	urls := slices.Sorted(maps.Keys(pages))
 	earlier := c.EarlierPaths(urls)
 	for _, url := range urls {
 		for _, old := range append(earlier[url], url) {
 			t.addFormerPage(old, pages[url])
-			if isPrinciple[url] {
-				t.addFormerPage("r/"+path.Base(path.Dir(old))+"-"+path.Base(old), pages[url])
-			}
 		}
 	}
 	t.assignFormerIndexPages(c, earlier)
 	t.assignFormerAnchors(c)
 }
 
-// assignFormerIndexPages redirects the parts of divided index pages, which are named after domains.
+// assignFormerIndexPages redirects the parts of a divided checklist, which are named after domains.
 func (t *Table) assignFormerIndexPages(c *corpus.Corpus, earlier map[string][]string) {
 	for _, d := range c.Domains {
+		part := DomainIndexPage(c, t.Indexes.Checklists, d)
+		if t.taken[FoldPath(part)] == "" {
+			continue
+		}
 		for _, old := range earlier[PrintPage(d)] {
-			for _, index := range []string{t.Indexes.Checklists, t.Indexes.AntiPatterns, domainLinksFolder} {
-				if part := DomainIndexPage(c, index, d); t.taken[FoldPath(part)] != "" {
-					formerPart := path.Join(path.Dir(part), path.Base(path.Dir(old))+".html")
-					t.addFormerPage(formerPart, FormerPage{Target: part})
-				}
-			}
+			formerPart := path.Join(path.Dir(part), path.Base(path.Dir(old))+".html")
+			t.addFormerPage(formerPart, FormerPage{Target: part})
 		}
 	}
 }
@@ -97,8 +87,6 @@ func formerURL(c *corpus.Corpus, n corpus.Name) string {
 	switch d := c.DomainByName(n.Domain); {
 	case d != nil && len(d.Principles) > 0:
 		return path.Join(path.Dir(PrinciplePage(d.Principles[0])), strings.ToLower(n.ID)+".html")
-	case n.Kind == corpus.ItemName && parse.IsSlug(n.ID) && c.AntiPattern(c.CurrentItemID(n.ID)) != nil:
-		return "r/" + n.ID + ".html"
 	case source.IsMarkdown(n.Path) && n.Anchor == "":
 		return wantedPage(c, &corpus.Document{Path: n.Path})
 	}
@@ -111,8 +99,6 @@ func (t *Table) successorPage(c *corpus.Corpus, now corpus.Name, last *corpus.Fo
 		return FormerPage{Retired: last}
 	case p != nil:
 		return FormerPage{Target: PrinciplePage(p)}
-	case c.AntiPattern(now.ID) != nil:
-		return FormerPage{Target: "r/" + now.ID + ".html"}
 	}
 	return FormerPage{Target: cmp.Or(t.documents[c.Document(now.Path)], HomePage)}
 }

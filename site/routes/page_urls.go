@@ -22,13 +22,10 @@ const (
 	HomePage     = "index.html"
 	NotFoundPage = "404.html"
 	SearchPage   = "search.html"
-	AlphabetPage = "index-az.html"
-	ChangesPage  = "changes.html"
 	LLMsFile     = "llms.txt"
 	LLMsFullFile = "llms-full.txt"
 	ModelFile    = "atelier.json"
 	SiteMapFile  = "sitemap.xml"
-	FeedFile     = "feed.xml"
 	SiteMarker   = config.SiteMarker
 )
 

@@ -267,9 +267,9 @@ func (e *extractor) recordOmitted() {
 			omit(p.Name(), routes.PrinciplePage(p))
 		}
 	}
-	for _, link := range routes.Permalinks(c) {
-		if a := link.AntiPattern; a != nil && !e.chosen[a.Domain] {
-			omit(a.ID, link.Path)
+	for _, a := range c.AntiPatterns {
+		if c.AntiPattern(a.ID) == a && !e.chosen[a.Domain] {
+			omit(a.ID, pages.Document(a.Document))
 		}
 	}
 }

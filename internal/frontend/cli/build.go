@@ -39,7 +39,7 @@ If you serve the site from a subdirectory, such as example.org/principles/, set
 	c.Flags().BoolVar(&o.Strict, "strict", false, "if the corpus has errors, build nothing and exit with 1")
 	c.Flags().BoolVar(&o.ShowFindings, "findings", false, "show the findings of atelier check on the pages")
 	c.Flags().StringVar(&o.URL, "site-url", "",
-		"public `URL` of the site, for the 404 page, sitemap.xml, feed.xml, and canonical links "+
+		"public `URL` of the site, for the 404 page, sitemap.xml, and canonical links "+
 			"(default: site.baseURL in the configuration)")
 	return c
 }

@@ -57,8 +57,8 @@ func TestBuildsAreIdentical(t *testing.T) {
 		}
 		sites[i] = readFolder(t, build.output)
 	}
-	if len(sites[0]) < longtest.Size(50, 500) || !strings.Contains(sites[0]["feed.xml"], "2026-03-0") {
-		t.Errorf("%d files, and a feed without dates", len(sites[0]))
+	if len(sites[0]) < longtest.Size(50, 500) || !strings.Contains(sites[0]["sitemap.xml"], "2026-03-0") {
+		t.Errorf("%d files, and a sitemap without dates", len(sites[0]))
 	}
 	for _, name := range slices.Sorted(maps.Keys(sites[0])) {
 		if other, ok := sites[1][name]; !ok {

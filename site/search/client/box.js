@@ -105,7 +105,7 @@ function said(query, found) {
   );
   const nothingContains = "Nothing contains " + missing.map((w) => "“" + w + "”").join(" or ") + ".";
   if (!found.length && !missing.length) return "Nothing found for “" + query + "”.";
-  if (!found.length) return nothingContains + " Try another word, or the index from A to Z.";
+  if (!found.length) return nothingContains + " Try another word.";
   const corrections = new Map(found.corrected);
   const kept = found.words.filter((w) => !found.missing.includes(w) && !found.similar.includes(w));
   const used = kept.map((w) => corrections.get(w) || w).concat(found.similar.length ? "similar words" : []);
@@ -144,7 +144,7 @@ function attach(form) {
       status.textContent = query[1] ? said(query, found) : "";
     } catch (_) {
       if (mine === turn)
-        status.textContent = "A part of the index can't be loaded. The index from A to Z lists everything by name.";
+        status.textContent = "A part of the index can't be loaded. Reload the page to try again.";
     }
     status.hidden = !status.textContent;
   }

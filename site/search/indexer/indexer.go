@@ -226,7 +226,7 @@ func (b *unitBuilder) rows() {
 		if a.Document == b.doc && b.s.Corpus.AntiPattern(a.ID) == a {
 			b.byRow[a.Row] = b.add(search.Unit{
 				Kind:     search.AntiPattern,
-				URL:      routes.Relative(b.s.DocumentURL(b.doc), b.s.PatternPage(a), a.ID),
+				URL:      address(a.Row),
 				Label:    a.ID,
 				Excerpt:  a.Summary,
 				Note:     b.s.domainOf(a),
