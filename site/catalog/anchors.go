@@ -21,14 +21,13 @@ type Heading struct {
 
 // addedIDs has the ids that the site adds to a document's rows and headings.
 type addedIDs struct {
-	rows       map[int]string      // of rows that other pages link to, by offset
-	violations map[int]*review.Row // by offset
-	sections   map[source.Span]Heading
-	given      map[string]bool
+	rows     map[int]string // of rows that other pages link to, by offset
+	sections map[source.Span]Heading
+	given    map[string]bool
 }
 
 func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
-	out := &addedIDs{map[int]string{}, map[int]*review.Row{}, map[source.Span]Heading{}, map[string]bool{}}
+	out := &addedIDs{map[int]string{}, map[source.Span]Heading{}, map[string]bool{}}
 	given := out.given
 	for _, sec := range d.Sections {
 		if sec.CustomID != "" {
@@ -89,7 +88,6 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 	}
 	if d.Domain != nil {
 		for _, r := range review.RowsOf(s.Corpus, d) {
-			out.violations[r.Start] = r
 			row(source.Span{Start: r.Start}, r.Anchor)
 		}
 	}
@@ -105,23 +103,10 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 
 // RowID returns the id of the row that starts at an offset, or "".
 func (s *Catalog) RowID(d *corpus.Document, start int) string {
-	if d == nil {
-		return ""
+	if s.identified[d] == nil {
+		return "" // it isn't published
 	}
 	return s.identified[d]().rows[start]
-}
-
-// ViolationRow returns a violation as checklists have it. Outside of a domain, the row has only a text and a place.
-func (s *Catalog) ViolationRow(v *corpus.Violation) *review.Row {
-	if r := s.identified[v.Document]().violations[v.Span.Start]; r != nil {
-		return r
-	}
-	return &review.Row{Text: v.Text, Code: v.Code, Document: v.Document, Start: v.Span.Start}
-}
-
-// RowLink returns the link from a page to the row of a violation.
-func (s *Catalog) RowLink(from string, r *review.Row) string {
-	return routes.Relative(from, s.DocumentURL(r.Document), s.RowID(r.Document, r.Start))
 }
 
 // HeadingAnchor returns the id of a heading: its short anchor if it has one, or else GitHub's.

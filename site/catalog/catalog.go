@@ -47,6 +47,7 @@ type Catalog struct {
 	Checklist func() *review.Checklist
 	// Columns returns the core principles. Without a core document, these are the ones that the text names.
 	Columns    func() []matrix.Column
+	violations func() *violationIndex
 	identified map[*corpus.Document]func() *addedIDs
 }
 
@@ -61,6 +62,7 @@ func New(c *corpus.Corpus, o Options) *Catalog {
 	}
 	s.Navigation = sync.OnceValue(func() *nav.Tree { return nav.Build(c, s.Routes) })
 	s.Checklist = sync.OnceValue(func() *review.Checklist { return publicChecklist(c) })
+	s.violations = sync.OnceValue(func() *violationIndex { return newViolationIndex(s.Checklist()) })
 	s.Columns = sync.OnceValue(func() []matrix.Column { return matrix.Columns(c) })
 	for _, d := range c.WithUnlisted() {
 		s.identified[d] = sync.OnceValue(func() *addedIDs { return s.newIdentified(d) })

@@ -56,8 +56,8 @@ func writeText(w io.Writer, text string) error {
 	return err
 }
 
-// checklistText writes the checklist as Markdown. It links to the Markdown of the principles, and to the rows of the
-// violations.
+// checklistText writes the checklist as Markdown. It links to the Markdown of the principles, and to the violations
+// on their pages.
 func (s *exporter) checklistText(w io.Writer) error {
 	url := s.Routes.Indexes.Checklists
 	list := review.Export{
@@ -65,7 +65,7 @@ func (s *exporter) checklistText(w io.Writer) error {
 		Link: func(p *corpus.Principle) string {
 			return routes.Relative(url, routes.MarkdownURL(routes.PrinciplePage(p)), "")
 		},
-		ViolationLink: func(v *review.Violation) string { return s.RowLink(url, &v.Row) },
+		ViolationLink: func(v *review.Violation) string { return s.ViolationLink(url, &v.Row) },
 	}
 	_, err := list.Write(w, "markdown")
 	return err
@@ -81,7 +81,7 @@ func (s *exporter) principleText(p *corpus.Principle) string {
 		}
 		fmt.Fprintf(&b, "Derives from: %s.\n", strings.Join(names, ", "))
 	}
-	if violations := s.Corpus.ViolationsOf(p); len(violations) > 0 {
+	if violations := s.ViolationsOf(p); len(violations) > 0 {
 		b.WriteString("\n## What breaks it\n\n")
 		for _, v := range violations {
 			fmt.Fprintf(&b, "- %s (`%s`)\n", v.Text, v.Document.Path)

@@ -104,13 +104,13 @@ func sourceLine(d *corpus.Document, offset int) string {
 	return fmt.Sprintf("%s:%d", d.Path, d.File.Line(offset))
 }
 
-// linkedViolation renders a violation as a link to its row. The closing remark follows the link, because it can
+// linkedViolation renders a violation as a link to its place. The closing remark follows the link, because it can
 // have links to standards.
 func (s *plan) linkedViolation(r *review.Row, page string) template.HTML {
 	name := parse.Range{End: len(r.Text) - len(r.Remark())}
 	remark := parse.Range{Start: name.End, End: len(r.Text)}
 	var w markup.Writer
-	w.Start("a", markup.Class("source"), markup.Attr("href", s.RowLink(page, r)))
+	w.Start("a", markup.Class("source"), markup.Attr("href", s.ViolationLink(page, r)))
 	w.Append(capital(withCode(r.Text, r.Code, name, markup.Text)))
 	w.End("a")
 	w.Append(withCode(r.Text, r.Code, remark, withStandardLinks))

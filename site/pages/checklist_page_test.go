@@ -19,9 +19,9 @@ func TestChecklistPageListsPrinciplesWithTheirViolations(t *testing.T) {
 		got = append(got, line)
 	}
 	want := []string{
-		"sample P1: sample/p1.html sample/first-principles.html#v-p1-no-schema sample/long-topic.html#v-p1-two-shapes",
-		"sample P2: sample/p2.html sample/first-principles.html#v-p2-no-order",
-		"other P1: other/p1.html other/first-principles.html#v-p1-endless-wait other/waits.html#v-p1-no-clock",
+		"sample P1: sample/p1.html sample/p1.html#v-p1-no-schema sample/p1.html#v-p1-two-shapes",
+		"sample P2: sample/p2.html sample/p2.html#v-p2-no-order",
+		"other P1: other/p1.html other/p1.html#v-p1-endless-wait other/p1.html#v-p1-no-clock",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
@@ -61,13 +61,13 @@ func TestViolationKeepsItsAnchorIfRowsAreAdded(t *testing.T) {
 	anchors := map[string]string{"v-rope": "Ramp held by a rope", "v-p1-lock-left-open": "Lock left open"}
 	for _, above := range []string{"", "| Bent bolt | P1 | |\n"} {
 		files := Build(t, Archive(ferries+"\n## Violations\n"+table+above+rows))
-		document := PageOf(t, files, "domains/ferry/first-principles.html")
+		document := PageOf(t, files, "domains/ferry/p1.html")
 		for anchor, text := range anchors {
 			if got := TextOf(Only(t, document, "li", "id", anchor)); !strings.HasPrefix(got, text) {
 				t.Errorf("#%s is %q, want %q", anchor, got, text)
 			}
-			for _, name := range []string{"review/checklists.html", "review/checklists.md", "domains/ferry/p1.html"} {
-				if !strings.Contains(ContentOf(t, files, name), "first-principles.html#"+anchor) {
+			for _, name := range []string{"review/checklists.html", "review/checklists.md"} {
+				if !strings.Contains(ContentOf(t, files, name), "p1.html#"+anchor) {
 					t.Errorf("%s has no link to #%s", name, anchor)
 				}
 			}

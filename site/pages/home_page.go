@@ -173,13 +173,13 @@ func (s *plan) chainByAntiPattern() (best *corpus.Principle, broken row) {
 	return best, broken
 }
 
-// chainByViolation returns the best principle that has a violation, or nil, and a link to its violations.
+// chainByViolation returns the best principle that has a violation, or nil, and a link to its first violation.
 func (s *plan) chainByViolation() (best *corpus.Principle, broken row) {
 	for _, p := range s.Principles {
-		violations := s.Corpus.ViolationsOf(p)
+		violations := s.ViolationsOf(p)
 		if len(violations) > 0 && s.makesBetterChain(p, best) {
 			best = p
-			link := routes.Relative("", routes.PrinciplePage(p), "A-breaks")
+			link := s.ViolationLink("", &violations[0].Row)
 			broken = row{Text: catalog.Brief(violations[0].Text), URL: link}
 		}
 	}

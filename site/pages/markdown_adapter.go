@@ -163,7 +163,7 @@ func (p *placement) Violation(line int) (template.HTML, bool) {
 		return "", false
 	}
 	description := p.s.violationText(p.renderable, v, p.url)
-	if pattern := p.s.patternOf(v, p.url); pattern != nil {
+	if pattern := p.s.patternLink(p.s.Corpus.AntiPatternOf(v), p.url); pattern != nil {
 		description += "&ensp;" + row{Text: pattern.Text, URL: pattern.URL, Class: "name"}.link()
 	}
 	return description, true

@@ -7,6 +7,7 @@ import (
 
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
@@ -20,7 +21,7 @@ type principlePage struct {
 	Because []row
 	Text    template.HTML
 	Keeps   groups[row]
-	Breaks  groups[breakRow]
+	Breaks  []breakRow
 	// AppliedBy are the documents that derive from it.
 	AppliedBy []row
 	// BuildsOn are the principles of other domains that its text refers to.
@@ -30,11 +31,14 @@ type principlePage struct {
 	LongTitle bool
 }
 
-// A breakRow is a violation with its anti-pattern, if any.
+// A breakRow is a violation of the checklist.
 type breakRow struct {
-	HTML    template.HTML
+	// Fragment is its anchor. ID is from the Id column, or "".
+	Fragment, ID string
+	Name, Remark template.HTML
+	// Pattern links to its anti-pattern, or is nil. Rows link to the documents that list it.
 	Pattern *row
-	ID      string // from the Id column, or ""
+	Rows    []row
 }
 
 func (s *builder) principle(p *corpus.Principle, index int) view {
@@ -56,7 +60,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Because = s.coreReasons(p, url)
 	v.Text = v.hold(s.statement(p, url))
 	v.Keeps = s.applyingSections(p, url)
-	v.Breaks = s.violationsByDocument(p, url)
+	v.Breaks = xslices.Map(s.ViolationsOf(p), func(v *catalog.Violation) breakRow { return s.breakRow(v, d, url) })
 	v.AppliedBy = s.applyingDocuments(p, url)
 	v.BuildsOn = s.buildsOn(p, url)
 	v.Contents = contentsOf(v)
@@ -155,13 +159,24 @@ func contentLabel(sec *parse.Section) string {
 	return strings.Join(out, ", ")
 }
 
-// violationsByDocument returns the violations of a principle, by document.
-func (s *builder) violationsByDocument(p *corpus.Principle, url string) groups[breakRow] {
-	var out groups[breakRow]
-	for _, v := range s.Corpus.ViolationsOf(p) {
-		title := s.titleFrom(v.Document, p.Domain)
-		entry := breakRow{HTML: s.linkedViolation(s.ViolationRow(v), url), Pattern: s.patternOf(v, url), ID: v.ID}
-		out.add(title, title, entry)
+// breakRow returns a violation as a page of a domain shows it.
+func (s *builder) breakRow(v *catalog.Violation, in *corpus.Domain, url string) breakRow {
+	name := parse.Range{End: len(v.Text) - len(v.Remark())}
+	remark := parse.Range{Start: name.End, End: len(v.Text)}
+	out := breakRow{
+		Fragment: v.Fragment,
+		Name:     capital(withCode(v.Text, v.Code, name, withStandardLinks)),
+		Remark:   withCode(v.Text, v.Code, remark, withStandardLinks),
+		Pattern:  s.patternLink(v.AntiPattern, url),
+	}
+	if v.IsNamed() {
+		out.ID = v.ID
+	}
+	for _, r := range v.Rows {
+		if page := s.DocumentURL(r.Document); page != "" {
+			link := routes.Relative(url, page, s.RowID(r.Document, r.Start))
+			out.Rows = append(out.Rows, row{Text: s.titleFrom(r.Document, in), URL: link})
+		}
 	}
 	return out
 }
@@ -197,9 +212,9 @@ func capital(text template.HTML) template.HTML {
 	return template.HTML(catalog.UpperFirst(string(text)))
 }
 
-// patternOf returns a link to a violation's anti-pattern, or nil.
-func (s *builder) patternOf(v *corpus.Violation, url string) *row {
-	a := s.Corpus.AntiPattern(s.Corpus.AntiPatternOf(v))
+// patternLink returns a link to the anti-pattern with an id, or nil.
+func (s *builder) patternLink(id, url string) *row {
+	a := s.Corpus.AntiPattern(id)
 	if a == nil {
 		return nil
 	}

@@ -31,7 +31,7 @@ func TestPrinciplePageSaysWhyAndShowsHow(t *testing.T) {
 	for _, at := range []struct{ tag, attribute, value, want string }{
 		{"ul", "class", "because", "C1 Correctnessa hang is wrong"},
 		{"section", "id", "A-keeps", "How to follow it1 Waits Which Timer table, example"},
-		{"section", "id", "A-breaks", "What breaks it2 Overview Wait with timeout=0 endless wait Waits No clock"},
+		{"section", "id", "A-breaks", "What breaks it2 Wait with timeout=0 endless wait in Overview No clock in Waits"},
 		{"aside", "class", "depends", "Applied by Waits What it builds on Sample P1"},
 	} {
 		if got := TextOf(Only(t, p1, at.tag, at.attribute, at.value)); got != at.want {
@@ -67,4 +67,26 @@ func TestPrinciplePage(t *testing.T) {
 			t.Errorf("the page of P1 lacks %q: %s", want, text)
 		}
 	}
+}
+
+// TestPrinciplePageHasTheViolationsOfTheChecklist checks that repeated rows are merged, that a row counts only for its
+// first principle, and that different rows with the same first words get different ids.
+func TestPrinciplePageHasTheViolationsOfTheChecklist(t *testing.T) {
+	const table = "\n## Mistakes\n\n| Violation | Principle | Id |\n|---|---|---|\n"
+	files := Build(t, Archive("-- domains/ferry/first-principles.md --\n# Ferry\n\n### P1. Lock\nLock it.\n\n### P2. Count\nCount them.\n"+
+		table+"| Open ramp (it floods) | P1 | `ramp` |\n| No list | P2 (P1 compounding) | |\n| Bolt (bent) | P1 | |\n| Bolt (lost) | P1 | |\n"+
+		"-- domains/ferry/decks.md --\n# Decks\n"+table+"| Open ramp (the car deck floods) | P1 | |\n"))
+	Crawl(t, files, "")
+	var got []string
+	for _, li := range Find(Only(t, PageOf(t, files, "domains/ferry/p1.html"), "ul", "class", "breaks"), "li", "", "") {
+		got = append(got, Attribute(li, "id")+": "+TextOf(li))
+	}
+	want := "v-ramp: Open ramp (the car deck floods) ramp in Overview, Decks|v-p1-bolt: Bolt (bent) in Overview|v-p1-bolt--2: Bolt (lost) in Overview"
+	if strings.Join(got, "|") != want {
+		t.Errorf("the violations are %q", got)
+	}
+	if n := strings.Count(ContentOf(t, files, "domains/ferry/p1.md"), "Open ramp"); n != 1 {
+		t.Errorf("the Markdown has the violation %d times", n)
+	}
+	wantHTML(t, files, "review/checklists.html", `href="../domains/ferry/p1.html#v-ramp"`)
 }

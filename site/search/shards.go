@@ -166,7 +166,7 @@ func unitLine(u *Unit) string {
 	return strings.TrimSuffix(strings.TrimSuffix(line, "\t"), "\t.")
 }
 
-// defaultURL returns the URL that the client derives from a unit's label, or from the id of a violation.
+// defaultURL returns the URL that the client derives from a unit's label.
 func defaultURL(u *Unit) string {
 	first, _, _ := strings.Cut(strings.ToLower(plaintext.OneLine(u.Label)), " ")
 	switch u.Kind {
@@ -174,8 +174,6 @@ func defaultURL(u *Unit) string {
 		return ""
 	case Principle, Core:
 		return first + ".html"
-	case Violation:
-		return "#v-" + u.Note
 	case AntiPattern, Entry, Decision:
 		return "#" + first
 	}

@@ -175,7 +175,7 @@ async function postingsOf(term) {
   return postings;
 }
 
-// describe adds the text and the URL to results. A violation that several documents list is returned once.
+// describe adds the text and the URL to results. Each URL and each violation is returned once.
 async function describe(results) {
   await Promise.all(
     results.map(async (r) => {
@@ -191,7 +191,8 @@ async function describe(results) {
       r.url = address(r, cells[2]);
     }),
   );
-  return results.filter((r) => !r.violation || r === results.find((other) => other.violation === r.violation));
+  const isSame = (a, b) => a.url === b.url || (a.violation && a.violation === b.violation);
+  return results.filter((r) => r === results.find((other) => isSame(r, other)));
 }
 
 function address(r, given) {
@@ -200,7 +201,6 @@ function address(r, given) {
     page = r.page.url,
     a;
   if (given !== undefined && given !== ".") a = given;
-  else if (kind === "v") a = "#v-" + r.violation;
   else if (kind === "d") a = "";
   else if (kind === "p" || kind === "c") a = first + ".html";
   else if ("aie".includes(kind)) a = "#" + first;

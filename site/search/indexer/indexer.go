@@ -214,6 +214,9 @@ func (b *unitBuilder) rows() {
 	for _, v := range b.doc.Violations() {
 		u := b.violation(v)
 		u.URL = address(v.Row)
+		if page, fragment := b.s.ViolationURL(b.doc, v.Span.Start); page != b.s.DocumentURL(b.doc) {
+			u.URL = routes.Relative(b.s.DocumentURL(b.doc), page, fragment)
+		}
 		b.byRow[v.Row] = b.add(u)
 		if v.Breach != nil {
 			b.quiet[v.Breach] = true

@@ -35,6 +35,9 @@ func TestResultsExist(t *testing.T) {
 			} else {
 				page = path.Join(path.Dir(url), page)
 			}
+			if u.Kind == search.Violation && !strings.HasPrefix(path.Base(page), "p") {
+				t.Errorf("%s leads to %s, and not to the page of its principle", u.Label, page)
+			}
 			if pages[page] == nil || (fragment != "" && pages[page].IDs[fragment] == 0) {
 				t.Errorf("%s leads to %s#%s, which is not there", u.Label, page, fragment)
 			}
