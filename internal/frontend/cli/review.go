@@ -28,12 +28,7 @@ into annotations, use "report".`,
 
 // loadRules is like load, and also returns the rules for reviews.
 func (a *app) loadRules(ctx context.Context) (*workspace.Snapshot, *review.RuleSet, error) {
-	s, err := a.load(ctx, workspace.Options{}, func(s *workspace.Snapshot) error {
-		if err := s.RequireCompleteImport(); err != nil {
-			return err
-		}
-		return s.RequirePrinciples()
-	})
+	s, err := a.load(ctx, workspace.Options{}, (*workspace.Snapshot).RequirePrinciples)
 	if err != nil {
 		return nil, nil, err
 	}
