@@ -14,6 +14,9 @@ import (
 // It also takes them out of the manifest, SUMMARY.md, and generated blocks, which would repeat their titles and rules.
 func withoutHidden(c *corpus.Corpus, showDrafts bool) *corpus.Corpus {
 	hidden := func(d *corpus.Document) corpus.Visibility {
+		if d.InHiddenFolder() && d.Path == c.Config.Roadmap {
+			return corpus.Draft // so that no page shows its registers
+		}
 		if showDrafts && d.Visibility() == corpus.Draft {
 			return corpus.Listed
 		}

@@ -115,14 +115,14 @@ var (
 	testPath    = regexp.MustCompile(`(?:^|/)(?:tests?|__tests__)/`)
 )
 
-// IsFixture reports whether a file is test data. In a tree without domains, its findings are only infos.
+// IsFixture reports whether a file is test data. Its findings are only infos, unless it is strict.
 func IsFixture(path string) bool { return fixturePath.MatchString(path) }
 
-// isUncertain reports whether a finding in a tree without domains may be a false positive.
+// isUncertain reports whether a finding may be a false positive, because the file isn't strict.
 // For example, a broken link in testdata/a.md may be there on purpose. In tests/README.md, a broken
 // link is certain, but a missing title isn't.
 func (p *Pass) isUncertain(d *diag.Diagnostic) bool {
-	if p.Corpus.Local().UsesFormat() {
+	if p.Corpus.IsStrict(d.File.Path) {
 		return false
 	}
 	isFixture := IsFixture(d.File.Path) || (testPath.MatchString(d.File.Path) && p.rule.Group() != "link")

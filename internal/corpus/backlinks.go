@@ -51,6 +51,9 @@ func (c *Corpus) index() *reverseIndex {
 			}
 		}
 	}
+	for _, d := range c.Guides() {
+		index.addStatements(d)
+	}
 	return index
 }
 

@@ -24,6 +24,7 @@ const (
 	KindCore            Kind = "core"
 	KindFirstPrinciples Kind = "first-principles"
 	KindDerived         Kind = "derived"
+	KindGuide           Kind = "guide" // in a collection, but in no domain
 	KindRegister        Kind = "register"
 	KindGenerated       Kind = "generated"
 	KindManifest        Kind = "manifest"
@@ -59,6 +60,7 @@ type Corpus struct {
 	FormerNames []*FormerName
 
 	local, imported   *Corpus              // the parts of a corpus with an import, or nil
+	otherCores        []*Document          // see [Corpus.OtherCores]
 	selectionProblems []*diag.Diagnostic   // of the setting "principles"
 	inverse           func() *reverseIndex // of Documents
 	nameIndex
@@ -371,6 +373,17 @@ func (c *Corpus) HasDomains() bool { return c.Core != nil || len(c.Domains) > 0 
 // files are checked.
 func (c *Corpus) UsesFormat() bool {
 	return c.Core != nil || slices.ContainsFunc(c.Domains, func(d *Domain) bool { return !d.Selected() })
+}
+
+// IsStrict reports whether the conventions of the format apply to a file. They don't in a tree without principles
+// in that format. They also don't apply to a page that no setting names, which may be written for another tool.
+func (c *Corpus) IsStrict(name string) bool { return c.Local().UsesFormat() && !c.IsOtherPage(name) }
+
+// IsOtherPage reports whether a file is a page that is read only because every Markdown file is.
+func (c *Corpus) IsOtherPage(name string) bool {
+	d := c.byPath[name]
+	isPage := d != nil && d.Kind == KindPage && !d.Imported()
+	return isPage && !config.MatchDocument(c.Config.NamedDocuments(), name)
 }
 
 // FormatDomains returns the domains that have atelier's own format.

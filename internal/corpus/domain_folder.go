@@ -20,7 +20,7 @@ func (c *Corpus) DomainFolder(name string) string {
 	if d := c.byPath[name]; d != nil && d.Domain != nil && d.Domain.Path == parent {
 		return d.Domain.Path
 	}
-	if c.Core != nil && filetree.InFolder(name, path.Dir(c.Core.Path)) {
+	if c.Core != nil && (name == c.Core.Path || filetree.InFolder(name, c.CoreFolder())) {
 		return ""
 	}
 	for dir := name; dir != "." && dir != "/"; dir = path.Dir(dir) {

@@ -13,14 +13,21 @@ import (
 
 // findDomains sets the kind and domain of every document.
 func (c *Corpus) findDomains() {
+	c.findCore()
+	hasPrinciples := slices.ContainsFunc(c.Documents, func(d *Document) bool {
+		return config.DomainOf(d.Path) != "" && len(d.Principles) > 0
+	})
+	isOtherCore := map[*Document]bool{}
+	for _, d := range c.otherCores {
+		isOtherCore[d] = true
+	}
 	for _, d := range c.Documents {
 		dir := config.DomainOf(d.Path)
 		if dir == "" || !c.inCollection(d.Path) || !d.Published() || d.hidden == Unlisted {
 			continue
 		}
-		if c.Core == nil && definesCores(d) {
-			c.Core = d
-			d.Kind = KindCore
+		isGuide := hasPrinciples && c.collectionFolder(d.Path) != "" && onlyApplies(d)
+		if d == c.Core || isGuide || isOtherCore[d] {
 			continue
 		}
 		domain := &Domain{
@@ -41,17 +48,19 @@ func (c *Corpus) findDomains() {
 	}
 	for _, d := range c.Documents {
 		switch {
-		case d == c.Core, !d.Published():
+		case d.Path == c.Config.Roadmap && d.hidden < Unlisted: // it may be in a hidden folder
+			d.Kind = KindRoadmap
+		case d == c.Core, !d.Published(), isOtherCore[d]:
 		case d.hidden == Unlisted && !c.inCollection(d.Path):
 		case d.Path == c.Config.Manifest, d.Path == c.Config.FormerNamesFile() && hasFormerNames(d):
 			d.Kind = KindManifest
-		case d.Path == c.Config.Roadmap:
-			d.Kind = KindRoadmap
-		case c.Core != nil && c.inCollection(d.Path) && path.Dir(d.Path) == path.Dir(c.Core.Path):
+		case c.inCollection(d.Path) && path.Dir(d.Path) == c.CoreFolder():
 		case c.inCollection(d.Path):
 			domain := c.enclosingDomain(path.Dir(d.Path))
 			if domain != nil {
 				domain.add(d)
+			} else if c.isGuide(d) {
+				d.Kind = KindGuide
 			}
 		case len(d.Markers) > 0 || strings.HasPrefix(d.Path, c.Config.Matrix+"/"):
 			d.Kind = KindGenerated
@@ -73,19 +82,6 @@ func (d *Domain) add(document *Document) {
 	case !strings.EqualFold(path.Base(document.Path), "README.md"):
 		document.Kind = KindDerived
 	}
-}
-
-// definesCores reports whether d is the core document. A stray "### C4 Diagrams" isn't enough.
-func definesCores(d *Document) bool {
-	wellFormed := 0
-	for _, def := range d.Cores {
-		if def.Malformed == "" {
-			wellFormed++
-		}
-	}
-	mostlyCores := wellFormed > 0 && wellFormed >= len(d.Principles)
-	onlyCores := len(d.Cores) > 0 && len(d.Principles) == 0
-	return mostlyCores || onlyCores
 }
 
 // enclosingDomain returns the innermost domain that contains dir, or nil.

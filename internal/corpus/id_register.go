@@ -129,7 +129,7 @@ func (c *Corpus) linkAntiPatterns() {
 // AntiPatternOf returns the id of the anti-pattern that a violation is, or "". The row must
 // name exactly one, and that one must belong to the same domain.
 func (c *Corpus) AntiPatternOf(v *Violation) string {
-	if len(v.AntiPatterns) == 1 && c.DomainByName(c.SlugDomain(v.AntiPatterns[0])) == v.Document.Domain {
+	if len(v.AntiPatterns) == 1 && c.DomainByName(c.SlugDomain(v.AntiPatterns[0])) == v.Domain() {
 		return v.AntiPatterns[0]
 	}
 	return ""

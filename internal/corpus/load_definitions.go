@@ -68,7 +68,7 @@ func (c *Corpus) resolveReferences(ctx context.Context) error {
 func (c *Corpus) defineNames() {
 	c.indexDomainNames()
 	for _, d := range c.Documents {
-		if d.Published() && d.hidden != Unlisted { // the site would show the rows of a register
+		if d.Kind == KindRoadmap || (d.Published() && d.hidden != Unlisted) { // a site shows the rows of registers
 			d.readTables()
 		}
 		if d.Kind == KindFirstPrinciples {
@@ -77,12 +77,15 @@ func (c *Corpus) defineNames() {
 	}
 	for _, glob := range c.Config.Documents() {
 		root, _, _ := strings.Cut(filetree.CollectionRoot(glob), "/")
-		if root != "." && !strings.HasSuffix(root, ".md") && !slices.Contains(c.roots, root) {
+		if !strings.HasPrefix(root, ".") && !strings.HasSuffix(root, ".md") && !slices.Contains(c.roots, root) {
 			c.roots = append(c.roots, root)
 		}
 	}
-	if slices.Contains(c.Config.Collections, "**/*.md") {
-		c.everythingIsRoot()
+	if slices.Contains(c.Config.Collections, config.EveryFile) {
+		c.findRoots()
+	}
+	if slices.Contains(c.Config.Documents(), config.EveryFile) {
+		c.findTopFolders()
 	}
 	if c.Core != nil {
 		for _, def := range c.Core.Cores {
@@ -105,9 +108,8 @@ func (c *Corpus) defineNames() {
 	c.nameDomains()
 }
 
-// everythingIsRoot lets any top-level folder with documents start a path reference. A path such as
-// "pkg/kubelet" may belong to another project, so outside domains it only counts if it resolves.
-func (c *Corpus) everythingIsRoot() {
+// findRoots lets the top-level folders with principles start a path reference, if no collection names them.
+func (c *Corpus) findRoots() {
 	if !c.UsesFormat() {
 		c.roots = nil // review/ and matrix/ can be folders of another project
 	}
@@ -122,6 +124,11 @@ func (c *Corpus) everythingIsRoot() {
 	if c.Core != nil {
 		certain(c.Core)
 	}
+}
+
+// findTopFolders lets any top-level folder with documents start a path reference. A path such as
+// "pkg/kubelet" may belong to another project, so it only counts if it resolves.
+func (c *Corpus) findTopFolders() {
 	c.folders = map[string]bool{}
 	for _, d := range c.Documents {
 		if root, _, below := strings.Cut(d.Path, "/"); below {

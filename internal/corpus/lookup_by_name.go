@@ -87,7 +87,7 @@ func (c *Corpus) lookupCore(name string) (LookupResult, error) {
 
 // namesCore reports whether a name refers to the core document or its folder.
 func (c *Corpus) namesCore(name string) bool {
-	folder := path.Dir(c.Core.Path)
+	folder := cmp.Or(c.CoreFolder(), "core")
 	return name == c.Core.Path || name == folder || name == path.Base(folder)
 }
 

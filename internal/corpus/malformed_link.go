@@ -45,7 +45,7 @@ func (r *resolver) readMalformedLinks() {
 	}
 	labels = r.readMalformedLinkDefs(labels)
 	const many = 20 // more than this are probably test names, not forgotten labels
-	if (r.c.UsesFormat() || len(labels) <= many) && !bracketsAreTags(d, d.Tags, len(labels)) {
+	if (r.c.IsStrict(d.Path) || len(labels) <= many) && !bracketsAreTags(d, d.Tags, len(labels)) {
 		d.MalformedLinks = append(d.MalformedLinks, labels...)
 		slices.SortStableFunc(d.MalformedLinks, func(a, b MalformedLink) int { return a.Span.Start - b.Span.Start })
 	}

@@ -36,6 +36,7 @@ func (c *Corpus) ImportedPart() *Corpus { return c.imported }
 func (c *Corpus) withImport(lock *lockfile.Lock, documents []*parse.Document) *Corpus {
 	cfg := config.Default()
 	cfg.NotCitations = lock.NotCitations
+	cfg.Pages = nil
 	cfg.Manifest = ""
 	cfg.Roadmap = ""
 	imported := newCorpus(c.tree, cfg, documents)

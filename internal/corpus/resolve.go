@@ -49,8 +49,8 @@ func (c *Corpus) folder(name string) string {
 	if d := c.domainName[name]; d != nil && !d.Selected() {
 		return d.Path
 	}
-	if c.Core != nil && strings.Contains(c.Core.Path, name) && name == path.Base(path.Dir(c.Core.Path)) {
-		return path.Dir(c.Core.Path)
+	if c.Core != nil && strings.Contains(c.Core.Path, name+"/") && name == path.Base(c.CoreFolder()) {
+		return c.CoreFolder()
 	}
 	return c.named[name]
 }

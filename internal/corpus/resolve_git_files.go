@@ -63,7 +63,7 @@ func (r *resolver) outsideTarget(ref *Reference, name string) {
 		*ref = Reference{Status: Resolved, Path: ref.Path, UnpublishedReason: "it is outside the corpus"}
 	case r.c.repository().lacks(full):
 		ref.Problem = NoTarget
-	case !r.c.UsesFormat():
+	case !r.c.IsStrict(r.d.Path):
 		ref.Unverifiable = true
 	}
 }

@@ -51,7 +51,7 @@ func TestLinkTargets(t *testing.T) {
 		{"[x](Y.md)", result{Dangling, "case of path", "domains/a/Y.md"}},
 		{"[x](../B/y.md)", result{Dangling, "case of path", "domains/B/y.md"}},
 		{"[x](/CHANGELOG.md)", result{Dangling, "case of path", "CHANGELOG.md"}},
-		{"[x](/changelog.md)", result{Resolved, "not published", "changelog.md"}},
+		{"[x](/changelog.md)", result{Resolved, "", "changelog.md"}},
 		{"[x](#)", result{Resolved, "", "domains/a/x.md"}},
 		{"[x](#top)", result{Resolved, "", "domains/a/x.md"}},
 		{"[x]()", result{Resolved, "", "domains/a/x.md"}},

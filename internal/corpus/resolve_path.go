@@ -184,7 +184,7 @@ func (r *resolver) fileTarget(ref *Reference, name string) {
 	ref.Path = name
 	ref.Status = Resolved
 	if source.IsMarkdown(name) {
-		ref.UnpublishedReason = cmp.Or(filetree.ExclusionReason(r.c.Config, name), "it isn't in any collection")
+		ref.UnpublishedReason = cmp.Or(filetree.ExclusionReason(r.c.Config, name), "it isn't a document of the corpus")
 	} else {
 		ref.UnpublishedReason = r.c.tree.AssetProblem(r.c.Config, name)
 	}
@@ -331,7 +331,7 @@ func (r *resolver) isDocumentPath(m *parse.Mention) bool {
 		return false
 	}
 	first := parts[1]
-	isCore := r.c.Core != nil && first == path.Base(path.Dir(r.c.Core.Path))
+	isCore := first == path.Base(r.c.CoreFolder()) && first != "."
 	if !slices.Contains(r.c.roots, first) && r.c.domainName[strings.ToLower(first)] == nil && !isCore {
 		return false
 	}

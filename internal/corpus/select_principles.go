@@ -50,8 +50,12 @@ func (d *Document) IsOrdinaryPage() bool {
 	cfg := d.corpus.Config
 	inFormat := d.Domain != nil || config.DomainOf(d.Path) != "" || (!cfg.Plain && d.corpus.inCollection(d.Path))
 	inGeneratedFolder := filetree.InFolder(d.Path, cfg.Review) || filetree.InFolder(d.Path, cfg.Matrix)
-	isSelected := slices.ContainsFunc(cfg.Principles, func(s config.Selector) bool { return s.Matches(d.Path) })
-	return d.Kind == KindPage && !inFormat && !inGeneratedFolder && !isSelected
+	return d.Kind == KindPage && !inFormat && !inGeneratedFolder && !d.corpus.hasSelector(d.Path)
+}
+
+// hasSelector reports whether an entry of the setting "principles" names a file.
+func (c *Corpus) hasSelector(name string) bool {
+	return slices.ContainsFunc(c.Config.Principles, func(s config.Selector) bool { return s.Matches(name) })
 }
 
 // selectPrinciples applies the setting "principles". The domains in atelier's own format must be known.

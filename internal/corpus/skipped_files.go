@@ -8,7 +8,7 @@ import (
 	"atelier/internal/base/xslices"
 )
 
-// SkippedFolders returns the folders inside a collection's folder that directly contain documents, but
+// SkippedFolders returns the folders that directly contain documents, but
 // are skipped because their names start with "_" or ".". It omits excluded folders.
 func (c *Corpus) SkippedFolders() []string { return c.tree.Skipped }
 
@@ -19,8 +19,10 @@ func (c *Corpus) UnreadFiles() []*diag.Diagnostic {
 	})
 }
 
-// Strays returns the principles documents that aren't read because they are outside all
-// collections.
+// SeparateCorpora returns the subfolders that are skipped because they are corpora of their own.
+func (c *Corpus) SeparateCorpora() []string { return slices.Concat(c.Config.Corpora, c.tree.Corpora) }
+
+// Strays returns the principles documents that aren't read because neither "collections" nor "pages" has them.
 func (c *Corpus) Strays() []string { return c.tree.Strays }
 
 // OtherFiles returns the sorted paths that aren't Markdown files. Some may be folders, ignored, or deleted.

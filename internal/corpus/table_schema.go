@@ -84,10 +84,11 @@ func (s *Schema) Header() string {
 // Places is a set of document kinds that can contain a table.
 type Places uint8
 
-// The places of tables. A manifest and a roadmap are also outside domains.
+// The places of tables. Guides, a manifest, and a roadmap are also outside domains.
 const (
 	FirstPrinciples Places = 1 << iota
 	Derived
+	Guides
 	WithSelectedRules
 	InManifest
 	InRoadmap
@@ -104,6 +105,8 @@ func placesOf(d *Document) Places {
 		at = FirstPrinciples
 	case KindDerived:
 		at = Derived
+	case KindGuide:
+		at = Guides
 	case KindManifest:
 		at = InManifest
 	case KindRoadmap:
@@ -228,7 +231,7 @@ var Schemas = []*Schema{
 		Name:         "violation",
 		Title:        "violation table",
 		Role:         InViolation,
-		In:           FirstPrinciples | Derived | WithSelectedRules,
+		In:           FirstPrinciples | Derived | Guides | WithSelectedRules,
 		Required:     FirstPrinciples | Derived,
 		PerPrinciple: FirstPrinciples,
 		Heading:      "violat",

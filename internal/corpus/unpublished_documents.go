@@ -2,17 +2,21 @@ package corpus
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/xslices"
-	"atelier/internal/corpus/filetree"
 	"atelier/internal/parse"
 )
 
 // Published reports whether the site has a page for the document.
 func (d *Document) Published() bool {
-	return d.hidden != Draft && !filetree.InFolder(d.Path, filetree.GitHubFolder) && !d.isOnlyForAgents()
+	return d.hidden != Draft && !d.InHiddenFolder() && !d.isOnlyForAgents()
 }
+
+// InHiddenFolder reports whether a document is in .github, or is a roadmap in a hidden folder.
+func (d *Document) InHiddenFolder() bool { return config.Hidden(d.Path) && !d.Imported() }
 
 // isOnlyForAgents reports whether a document is an AGENTS.md that has only generated text below its title.
 func (d *Document) isOnlyForAgents() bool {
@@ -60,8 +64,9 @@ func (r *resolver) markUnpublished(ref *Reference) {
 	case ref.Status != Resolved || ref.Asset || ref.Target == r.d:
 		return
 	case ref.Target != nil && !ref.Target.Published():
-		ref.UnpublishedReason = "documents in " + filetree.GitHubFolder + " are only checked"
-		if ref.Target.hidden == Draft {
+		folder, _, _ := strings.Cut(ref.Target.Path, "/")
+		ref.UnpublishedReason = "documents in " + folder + " are only checked"
+		if ref.Target.hidden == Draft && !ref.Target.InHiddenFolder() {
 			ref.UnpublishedReason = "it is a draft"
 		} else if ref.Target.isOnlyForAgents() {
 			ref.UnpublishedReason = "it has only generated text for coding agents"

@@ -145,6 +145,15 @@ func (v *Violation) Breaches() (primary, secondary []*Principle) {
 	return slices.Clip(v.breaches[:v.primary]), slices.Clip(v.breaches[v.primary:])
 }
 
+// Domain returns the domain of the violation's document. In a guide, it returns the domain of the first principle
+// that the violation breaks, or nil.
+func (v *Violation) Domain() *Domain {
+	if v.Document.Domain == nil && len(v.breaches) > 0 {
+		return v.breaches[0].Domain
+	}
+	return v.Document.Domain
+}
+
 // principlesOf returns the principles that mentions refer to, each once.
 func (d *Document) principlesOf(mentions []*parse.Mention) []*Principle {
 	var out []*Principle

@@ -138,7 +138,7 @@ func (s *importSource) requireCommitted(ctx context.Context, repository *git.Rep
 		return lockfile.Hash(content)
 	}
 	differs := func(name string) bool { return hash(tree, name) != hash(s.FS, name) }
-	changed := xslices.Filter(slices.Concat(names, committed), differs)
+	changed := xslices.Filter(slices.DeleteFunc(slices.Concat(names, committed), c.IsOtherPage), differs)
 	for _, name := range c.LinkedFiles() { // with Git LFS, their content isn't in the commit
 		if _, err := fs.Stat(tree, name); err != nil {
 			changed = append(changed, name)

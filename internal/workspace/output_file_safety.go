@@ -209,7 +209,7 @@ func (s *Snapshot) SiteFolder(name string) (string, error) {
 // CheckSiteNotInput returns an error if the next run would read files of the site as documents.
 func (s *Snapshot) CheckSiteNotInput(output string, files []string) error {
 	folder, inside := safefs.RelPath(s.workspace.dir, output)
-	if !inside || s.corpus.Config.Plain { // there, built sites are left out by their marker
+	if !inside || s.corpus.Config.IsOtherFolder(folder) { // there, built sites are left out by their marker
 		return nil
 	}
 	for _, file := range append([]string{""}, files...) {

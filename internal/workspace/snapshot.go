@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"atelier/internal/base/config"
@@ -120,8 +121,8 @@ func (w *Workspace) noDocumentsError(cfg *config.Config) error {
 			w.dir, nextStep(cfg))
 	}
 	return fmt.Errorf("no documents found in %s: nothing matches %s. "+
-		`To read all Markdown files, add collections: ["**/*.md"] to %s`,
-		w.dir, strings.Join(cfg.Collections, " or "), config.FileName)
+		"Check the settings “collections” and “pages” in %s",
+		w.dir, strings.Join(slices.Concat(cfg.Collections, cfg.Pages), " or "), config.FileName)
 }
 
 // Workspace returns the workspace that the snapshot belongs to.
@@ -194,7 +195,7 @@ func (s *Snapshot) ScopeNotes() []string {
 	var notes []string
 	w := s.workspace
 	cfg := s.corpus.Config
-	for _, folder := range cfg.Corpora {
+	for _, folder := range s.corpus.SeparateCorpora() {
 		notes = append(notes, fmt.Sprintf("Skipping %s, which is a separate corpus. "+
 			"To use it, run the command again with -C %[1]s", w.DisplayPath(folder)))
 	}

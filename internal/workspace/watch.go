@@ -69,7 +69,8 @@ func ignoreEvent(cfg *config.Config, name string) bool {
 	}
 	base := path.Base(name)
 	isSetting := base == ".gitignore" || name == check.BaselineFile || slices.Contains(nav.PagesFiles, base)
-	if isSetting || isWithin(lockfile.Dir, name) {
+	leadsToInput := isWithin(lockfile.Dir, name) || isWithin(cfg.Roadmap, name) || isWithin(cfg.Phase, name)
+	if isSetting || leadsToInput {
 		return false
 	}
 	isBackup := strings.HasSuffix(base, "~") || strings.HasPrefix(base, "#")

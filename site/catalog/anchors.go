@@ -86,10 +86,8 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 			section(sec, Heading{Short: parse.Slug(sec.Title)})
 		}
 	}
-	if d.Domain != nil {
-		for _, r := range review.RowsOf(s.Corpus, d) {
-			row(source.Span{Start: r.Start}, r.Anchor)
-		}
+	for _, r := range review.RowsOf(s.Corpus, d) {
+		row(source.Span{Start: r.Start}, r.Anchor)
 	}
 	if d == s.Corpus.Core {
 		for _, core := range s.Corpus.Cores {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"html/template"
+	"path"
 	"slices"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markdown"
+	"atelier/site/nav"
 	"atelier/site/routes"
 )
 
@@ -87,6 +89,7 @@ func (s *builder) home() view {
 	s.homeCores(p)
 	if d := s.onlyDomain(); d != nil && !d.Selected() {
 		p.Overview = s.domainOverview(d, url)
+		p.Groups = s.withGuides(nil)
 	} else {
 		p.Groups = s.homeDomains()
 	}
@@ -257,7 +260,34 @@ func (s *builder) homeDomains() []homeGroup {
 	if n := len(s.Corpus.Domains); n > maxDomains {
 		domains.More = &row{Text: fmt.Sprintf("All %d domains", n), URL: s.index.Domains}
 	}
-	return s.domainGroups(domains, s.largestDomains(), routes.HomePage)
+	return s.withGuides(s.domainGroups(domains, s.largestDomains(), routes.HomePage))
+}
+
+// withGuides adds the guides to the group of their collection. A folder of guides is one entry.
+func (s *builder) withGuides(groups []homeGroup) []homeGroup {
+	seen := map[string]bool{}
+	for _, d := range s.Corpus.Guides() {
+		collection := s.Corpus.CollectionOf(d)
+		node := s.Navigation().Node(d)
+		name, _, _ := strings.Cut(strings.TrimPrefix(d.Path, collection+"/"), "/")
+		entry := path.Join(collection, source.TrimMarkdownExt(name))
+		if node == nil || seen[entry] || len(seen) == maxDomains {
+			continue
+		}
+		seen[entry] = true
+		tile := s.nodeTile(node, routes.HomePage)
+		if !source.IsMarkdown(name) {
+			tile.Text = nav.NameTitle(name)
+		}
+		title := nav.NameTitle(path.Base(collection))
+		i := slices.IndexFunc(groups, func(g homeGroup) bool { return g.Title == title })
+		if i < 0 {
+			i = len(groups)
+			groups = append(groups, homeGroup{Title: title})
+		}
+		groups[i].Rows = append(groups[i].Rows, tile)
+	}
+	return groups
 }
 
 // domainGroups adds domains to a group, and languages to a second group. It omits empty groups.

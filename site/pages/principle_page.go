@@ -221,12 +221,12 @@ func (s *builder) patternLink(id, url string) *row {
 	return &row{Text: strings.ToLower(catalog.PatternName(a)), URL: s.PatternLink(url, a)}
 }
 
-// applyingDocuments returns the documents whose derivation header names a principle.
+// applyingDocuments returns the documents whose derivation header names a principle, and the guides that cite it.
 func (s *builder) applyingDocuments(p *corpus.Principle, url string) []row {
 	var out []row
 	seen := map[*corpus.Document]bool{p.Document: true}
 	for _, ref := range s.Corpus.Citations(p) {
-		if d := ref.From; ref.Role == corpus.InHeader && !seen[d] {
+		if d := ref.From; (ref.Role == corpus.InHeader || d.Kind == corpus.KindGuide) && !seen[d] {
 			seen[d] = true
 			out = append(out, row{Text: s.titleFrom(d, p.Domain), URL: s.documentLink(url, d)})
 		}

@@ -32,8 +32,8 @@ type Config struct {
 	Collections []string
 	// Principles select rules in documents that don't have atelier's own format.
 	Principles []Selector
-	// Pages are globs of additional documents, other than the manifest, the roadmap, and the folders of generated
-	// blocks.
+	// Pages are globs of the other documents. The manifest, the roadmap, and the folders of generated blocks are
+	// always read.
 	Pages []string
 	// Manifest, Roadmap, and Phase are the paths of the manifest, the roadmap, and phase.json.
 	Manifest, Roadmap, Phase string
@@ -68,7 +68,7 @@ type Config struct {
 	Import     Import
 	// Origins has the location of each setting, by dotted key. A missing key has its default value.
 	Origins map[string]string
-	// Plain says only which files are read: all Markdown files, see [Config.UsePlain]. To learn
+	// Plain means that no file has a role because of its place, see [Config.UsePlain]. To learn
 	// whether a tree has principles, use Corpus.HasDomains.
 	Plain bool
 	// Corpora are the folders of a plain tree that are corpora of their own.
@@ -173,7 +173,7 @@ func ValidateBaseURL(address string) error {
 func Default() *Config {
 	return &Config{
 		Collections:  []string{"domains/**/*.md", "languages/**/*.md"},
-		Pages:        []string{"PERSONAS.md"},
+		Pages:        []string{EveryFile},
 		Manifest:     "MANIFEST.md",
 		Roadmap:      "ROADMAP.md",
 		Phase:        "phase.json",
@@ -192,7 +192,7 @@ func Default() *Config {
 // Asking for all pages doesn't say that.
 func (c *Config) HasLayout() bool {
 	isSet := func(key string) bool { return c.Origins[key] != "" }
-	selectsPages := isSet("pages") && !slices.Equal(c.Pages, []string{"**/*.md"})
+	selectsPages := isSet("pages") && !slices.Equal(c.Pages, []string{EveryFile})
 	return selectsPages || slices.ContainsFunc([]string{"collections", "manifest", "roadmap", "phase"}, isSet)
 }
 
@@ -202,7 +202,7 @@ func (c *Config) UsePlain(files, corpora, sites []string) {
 	c.Plain = true
 	c.Corpora = corpora
 	c.Files = files
-	c.Collections = []string{"**/*.md"}
+	c.Collections = []string{EveryFile}
 	c.Pages = nil
 	c.Manifest = ""
 	c.Roadmap = ""
@@ -249,15 +249,6 @@ func (c *Config) WithFiles(files []string) *Config {
 
 // FormerNamesFile returns the path of the manifest. Plain Markdown has none, except to record former names.
 func (c *Config) FormerNamesFile() string { return cmp.Or(c.Manifest, "MANIFEST.md") }
-
-// Documents returns the globs of every document of the corpus.
-func (c *Config) Documents() []string {
-	globs := slices.Concat(c.Collections, c.Pages)
-	for _, s := range c.Principles {
-		globs = append(globs, s.Included()...)
-	}
-	return append(globs, c.Manifest, c.Roadmap, c.Matrix+"/**/*.md", c.Review+"/**/*.md")
-}
 
 // PrinciplesOf returns the file with the principles of the domain in a folder.
 func PrinciplesOf(folder string) string { return path.Join(folder, PrinciplesFile) }

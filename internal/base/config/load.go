@@ -14,6 +14,7 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 )
 
@@ -257,11 +258,19 @@ func (r *reader) path(n ast.Node, what string, to *string) {
 		r.errorf(n, "%s must be a path inside the corpus root, with forward slashes", what)
 		return
 	}
-	if Hidden(path) {
+	if Hidden(path) && !mayBeHidden(what, path) {
 		r.errorf(n, "%s names %q, but atelier skips names that start with a dot; rename it", what, path)
 		return
 	}
 	*to = strings.TrimSuffix(path, "/")
+}
+
+// mayBeHidden reports whether a setting may name a file in a hidden folder, where tools keep their plans. Other
+// hidden files may be secrets, which a finding would quote.
+func mayBeHidden(setting, name string) bool {
+	isPlan := setting == "roadmap" || (setting == "phase" && strings.HasSuffix(name, ".json"))
+	parts := strings.Split(name, "/")
+	return isPlan && !Hidden(parts[len(parts)-1]) && !slices.ContainsFunc(parts, safefs.IsGitDir)
 }
 
 // existing reads the path of a file or folder, and keeps its location for [Config.ValidateFiles].

@@ -42,7 +42,7 @@ func formatUnreadFile(p *check.Pass) {
 // outside the collections, such as the README.
 func listedButSkipped(p *check.Pass, m *corpus.Manifest) {
 	for _, row := range m.Rows {
-		expected := config.Match(p.Config.Documents(), row.Path) || config.Match(config.Default().Documents(), row.Path)
+		expected := config.Match(slices.Concat(p.Config.NamedDocuments(), config.Default().NamedDocuments()), row.Path)
 		if why := filetree.SkipReason(p.Config, row.Path); row.Exists && expected && why != "" {
 			p.Report(diag.At(m.Document.File, CellSpan(row.Cells[0]), row.Path).About(row.Path).
 				Say("“%s” is listed, but atelier doesn't check it because %s", row.Path, why).
@@ -68,7 +68,7 @@ func formatUnreadText(p *check.Pass, d *corpus.Document) {
 		}
 	}
 	for _, t := range d.SchemaTables {
-		if p.Corpus.Local().UsesFormat() {
+		if p.Corpus.IsStrict(d.Path) {
 			repeatedColumns(p, t)
 			unreadRegisterRows(p, t)
 		}

@@ -76,7 +76,7 @@ var catalog = []struct {
 			Summary:  "the heading of a principle doesn't have the form “### P4. Title”"},
 		{Name: "principle/missing-document", Severity: diag.Error, Corpus: principleMissingDocument,
 			Summary: "a file's principles aren't checked because of its name or location"},
-		{Name: "principle/none-defined", Severity: diag.Error, Document: eachDomain(principleNoneDefined),
+		{Name: "principle/none-defined", Severity: diag.Error, Document: principleNoneDefined,
 			Summary: "a domain doesn't define any principles"},
 		{Name: "principle/out-of-sequence", Severity: diag.Error, Document: eachDefinitionSet(principleOutOfSequence),
 			Summary: "a principle number is skipped, repeated, or reused"},

@@ -18,7 +18,7 @@ var idColumns = []corpus.Type{corpus.OwnPrinciple, corpus.CorePrinciples, corpus
 
 // formatLeftover reports the text in a list of ids that atelier would skip.
 func formatLeftover(p *check.Pass, d *corpus.Document) {
-	if !p.Corpus.Local().UsesFormat() || d.Domain.Selected() {
+	if !p.Corpus.IsStrict(d.Path) || d.Domain.Selected() {
 		return
 	}
 	if d.Domain != nil && len(d.Domain.Principles) == 0 {

@@ -79,7 +79,7 @@ func unsupportedScheme(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic
 		return found.Say("browsers no longer open “ftp” links")
 	case scheme != "": // it may work on a site that another tool builds
 		return found.Say("the site doesn't support “%s” links, so readers see plain text", scheme).
-			InfoIf(!c.Local().UsesFormat())
+			InfoIf(!c.IsStrict(ref.From.Path))
 	case ref.Problem != corpus.NoScheme:
 		return nil
 	}
@@ -143,7 +143,7 @@ func repeatedLabels(p *check.Pass, d *corpus.Document) {
 				Say("the label “%s” is defined twice, so this definition is ignored", def.Label).
 				Help("rename or remove one of the definitions").
 				See(d.File, first.Whole, "the first definition").
-				InfoIf(!p.Corpus.Local().UsesFormat()))
+				InfoIf(!p.Corpus.IsStrict(d.Path)))
 		}
 	}
 }
@@ -169,7 +169,7 @@ func unusedFootnotes(p *check.Pass, d *corpus.Document) {
 		return repeated || !cited[name]
 	})
 	for _, label := range unused[:min(len(unused), maxPlaces)] {
-		found := diag.At(d.File, label, d.File.Slice(label)).About(d.Path).InfoIf(!p.Corpus.Local().UsesFormat())
+		found := diag.At(d.File, label, d.File.Slice(label)).About(d.Path).InfoIf(!p.Corpus.IsStrict(d.Path))
 		if cited[strings.ToLower(found.Target)] {
 			p.Report(found.Say("the footnote “%s” is defined twice, so readers don't see this text", found.Target).
 				Help("rename or remove one of the definitions"))

@@ -162,7 +162,7 @@ func linkWrongCase(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	case corpus.WrongCasePath:
 		return wrongCasePath(c, ref)
 	case corpus.WrongCaseAnchor:
-		return wrongCaseAnchor(ref).InfoIf(!c.Local().UsesFormat()) // such links work on GitHub
+		return wrongCaseAnchor(ref).InfoIf(!c.IsStrict(ref.From.Path)) // such links work on GitHub
 	}
 	return nil
 }

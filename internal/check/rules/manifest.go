@@ -30,6 +30,9 @@ func mustBeListed(c *corpus.Corpus, d *corpus.Document) bool {
 	case corpus.KindManifest, corpus.KindRoadmap:
 		return false
 	case corpus.KindPage:
+		if c.IsOtherPage(d.Path) {
+			return false
+		}
 		isSelected := slices.ContainsFunc(c.Config.Principles, func(s config.Selector) bool {
 			return config.MatchDocument(s.Included(), d.Path)
 		})

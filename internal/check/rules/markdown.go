@@ -119,7 +119,7 @@ func malformedAliases(p *check.Pass, d *corpus.Document) {
 	for _, alias := range AliasesOf(d) {
 		if _, ok := parse.AliasPage(alias.Text); !ok {
 			p.Report(diag.At(d.File, alias.Span, alias.Text).Say("the alias “%s” isn't a valid page path", alias.Text).
-				InfoIf(!p.Corpus.Local().UsesFormat()). // other site generators have their own rules for aliases
+				InfoIf(!p.Corpus.IsStrict(d.Path)). // other site generators have their own rules for aliases
 				Help("use the document's old path, such as domains/old/name.md, or remove the alias"))
 		}
 	}
@@ -199,7 +199,7 @@ func malformedHeadings(p *check.Pass, d *corpus.Document, b *parse.Block) {
 
 func markdownRawHTML(p *check.Pass, d *corpus.Document) {
 	report := func(found *diag.Diagnostic) {
-		if p.Corpus.Config.Plain { // another generator may publish these documents
+		if p.Corpus.Config.Plain || p.Corpus.IsOtherPage(d.Path) { // another tool may show the document
 			found.Severity = diag.Info
 		}
 		p.Report(found)
@@ -326,7 +326,7 @@ func markdownUnclosedFence(p *check.Pass, d *corpus.Document) {
 	} else if f.Info.Len() == 0 {
 		found.Hint += "; if this line should close a block, check its opening fence"
 	}
-	p.Report(found.InfoIf(!p.Corpus.Local().UsesFormat() && containsOnlyCode(d, f)))
+	p.Report(found.InfoIf(!p.Corpus.IsStrict(d.Path) && containsOnlyCode(d, f)))
 }
 
 var fenceMarks = regexp.MustCompile("(?m)^[ \t]*(?:```|~~~)")

@@ -119,7 +119,7 @@ func (r *tableReader) wrongWidth(row *parse.Row) *diag.Diagnostic {
 			Say("the row has %s, but the header has %d", plaintext.Count(columns-row.Missing, "cell"), columns).
 			Help("put the whole row on one line, with a cell for each column").
 			See(r.file, row.Table.Head, "the header").
-			InfoIf(!r.pass.Corpus.Local().UsesFormat()) // readers still see all the text
+			InfoIf(!r.pass.Corpus.IsStrict(r.file.Path)) // readers still see all the text
 	}
 	return nil
 }
@@ -133,7 +133,7 @@ func (r *tableReader) stray(t *parse.Table) *diag.Diagnostic {
 	safe := closed && !strings.Contains(text, "|") && t.Span.End < line.Start && len(lead) < len("    ")
 	return r.at(t.Stray).Say("%s is directly below a table, so it becomes a row", InQuotes(text)).
 		Help("put a blank line before the text; if it belongs to the row above, put that row on one line").
-		See(r.file, t.Head, "the table").InfoIf(!r.pass.Corpus.Local().UsesFormat()).
+		See(r.file, t.Head, "the table").InfoIf(!r.pass.Corpus.IsStrict(r.file.Path)).
 		Suggest("put a blank line before the text", point(line.Start), strings.TrimRight(lead, " \t")+"\n").SafeIf(safe)
 }
 

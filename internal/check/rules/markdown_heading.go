@@ -17,7 +17,7 @@ func markdownMissingTitle(p *check.Pass, d *corpus.Document) {
 	switch all := topHeadings(d); {
 	case d.Title == "":
 		p.Report(missingTitle(d, all))
-	case len(all) > 1 && p.Corpus.Local().UsesFormat(): // other sites allow several titles
+	case len(all) > 1 && p.Corpus.IsStrict(d.Path): // other sites allow several titles
 		p.Report(diag.At(d.File, all[1].Span, all[1].Text).
 			Say("the document has a second title, %s", InQuotes(all[1].Text)).
 			Help("start the heading with “##”").
@@ -108,7 +108,8 @@ func markdownDuplicateHeading(p *check.Pass) {
 				continue
 			}
 			reported[equal[1]] = true
-			p.Report(duplicateHeading(d, equal, ref).InfoIf(!p.Corpus.Local().UsesFormat())) // common in generated docs
+			// Generated documentation often repeats headings.
+			p.Report(duplicateHeading(d, equal, ref).InfoIf(!p.Corpus.IsStrict(d.Path)))
 		}
 	}
 }

@@ -66,7 +66,7 @@ const placeholderTier = diag.TierComparisons
 // reportPlaceholder reports a part of a block if it is a placeholder. what names the missing text.
 func reportPlaceholder(p *check.Pass, d *corpus.Document, b *parse.Block, start, end int, what string) {
 	text := b.Prose.Text[start:end]
-	if !isPlaceholder(text) || !p.Corpus.Local().UsesFormat() {
+	if !isPlaceholder(text) || !p.Corpus.IsStrict(d.Path) {
 		return
 	}
 	found := diag.At(d.File, b.Prose.Span(start, end), text)

@@ -141,37 +141,74 @@ func (b *definitionSet) rightForm(def *parse.Definition, line source.Span) *diag
 }
 
 func principleMissingDocument(p *check.Pass) {
-	for _, d := range p.Corpus.Documents {
-		if definesUnread(p.Corpus, d) {
-			p.Report(unreadPrinciples(p.Corpus, d))
+	c := p.Corpus
+	isOtherCore := map[*corpus.Document]bool{}
+	for _, d := range c.OtherCores() {
+		isOtherCore[d] = true
+		p.Report(secondCore(c.Local().Core, d))
+	}
+	for _, d := range p.Documents() {
+		switch {
+		case isOtherCore[d]:
+		case definesUnread(c, d):
+			p.Report(unreadPrinciples(c, d))
+		case isStray(c, d):
+			p.Report(strayPrinciples(c, d.Path))
 		}
 	}
-	for _, name := range p.Corpus.Strays() {
-		if !isSeparateTree(p.Corpus, path.Dir(name)) {
-			p.Report(strayPrinciples(p.Corpus, name))
+	for _, name := range c.Strays() {
+		if !isSeparateTree(c, path.Dir(name)) {
+			p.Report(strayPrinciples(c, name).
+				Help("add the file to “collections” in atelier.yaml; if it has the core principles, add it to “pages”"))
 		}
 	}
 }
 
-// definesUnread reports whether a document defines principles, but belongs to no domain. In a tree in which
-// every Markdown file is read, other documents have such headings too, so its name must be nearly right.
+func secondCore(core, d *corpus.Document) *diag.Diagnostic {
+	return diag.At(d.File, d.Cores[0].Section.Span, d.Path).About(d.Path).
+		Say("both this document and %s define core principles, and atelier reads only the latter", core.Path).
+		Help("keep the definitions in one document; in the other, cite them as in “## Topic (%s)”", d.Cores[0].ID).
+		See(core.File, core.Cores[0].Section.Span, "the core document")
+}
+
+// isStray reports whether a document has the name and the principles of a domain, but is in no collection.
+func isStray(c *corpus.Corpus, d *corpus.Document) bool {
+	hasPrinciples := config.DomainOf(d.Path) != "" && len(d.Principles) > 0 && d != c.Core
+	return hasPrinciples && d.Published() && !c.InCollection(d.Path) && !isSeparateTree(c, path.Dir(d.Path))
+}
+
+// definesUnread reports whether a document of a collection defines principles, but belongs to no domain. If every
+// Markdown file is in the collection, other documents have such headings too, so its name must be nearly right.
 // For example, first-principle.md counts in any tree, but essay.md doesn't count in such a tree.
 func definesUnread(c *corpus.Corpus, d *corpus.Document) bool {
-	if d.Domain != nil || d.Kind != corpus.KindPage || !c.InCollection(d.Path) {
+	isOutside := d.Domain == nil && (d.Kind == corpus.KindPage || d.Kind == corpus.KindGuide)
+	if !isOutside || !c.InCollection(d.Path) || path.Dir(d.Path) == c.CoreFolder() {
 		return false
 	}
-	if c.Core != nil && path.Dir(d.Path) == path.Dir(c.Core.Path) {
-		return false
+	// In a guide, the heading "P4 Title" cites a principle of the domain that its section is about.
+	isDefinition := func(def *parse.Definition) bool {
+		ref := d.Reference(firstMention(def.Section.Block))
+		return ref == nil || ref.Principle == nil
 	}
-	cores := slices.ContainsFunc(d.Cores, func(def *parse.Definition) bool { return def.Malformed == "" })
-	if len(d.Principles) == 0 && !cores {
+	isCore := func(def *parse.Definition) bool { return def.Malformed == "" && c.Core == nil }
+	if !slices.ContainsFunc(d.Principles, isDefinition) && !slices.ContainsFunc(d.Cores, isCore) {
 		return false
 	}
 	return !readsEverything(c) || fuzzy.IsTypo(path.Base(d.Path), config.PrinciplesFile)
 }
 
-// readsEverything reports whether each Markdown file of the tree is a document.
-func readsEverything(c *corpus.Corpus) bool { return slices.Contains(c.Config.Collections, "**/*.md") }
+// firstMention returns the first mention of a block, or nil.
+func firstMention(b *parse.Block) *parse.Mention {
+	if len(b.Mentions) == 0 {
+		return nil
+	}
+	return b.Mentions[0]
+}
+
+// readsEverything reports whether each Markdown file of the tree is in a collection.
+func readsEverything(c *corpus.Corpus) bool {
+	return slices.Contains(c.Config.Collections, config.EveryFile)
+}
 
 func unreadPrinciples(c *corpus.Corpus, d *corpus.Document) *diag.Diagnostic {
 	folder := path.Dir(d.Path)
@@ -197,11 +234,17 @@ func strayPrinciples(c *corpus.Corpus, name string) *diag.Diagnostic {
 	return diag.At(source.NewFile(name, nil), point(0), name).
 		Say("atelier doesn't check the principles in this file because it isn't in any collection (%s)",
 			strings.Join(c.Config.Collections, ", ")).
-		Help("move its folder into a collection, or add the folder to “collections” in atelier.yaml")
+		Help("move its folder into a collection, or add “%s” to “collections” in atelier.yaml",
+			path.Join(strings.Split(path.Dir(name), "/")[0], config.EveryFile))
 }
 
+// principleNoneDefined reports a first-principles.md that neither defines principles nor applies those of a domain.
 func principleNoneDefined(p *check.Pass, d *corpus.Document) {
-	if len(d.Domain.Principles) == 0 && !readsEverything(p.Corpus) { // in other trees, an essay may have this file name
+	applies := func(ref *corpus.Reference) bool { return ref.Principle != nil }
+	isEmptyDomain := d.Kind == corpus.KindFirstPrinciples && len(d.Domain.Principles) == 0
+	isEmptyGuide := d.Kind == corpus.KindGuide && config.DomainOf(d.Path) != "" &&
+		!slices.ContainsFunc(d.References, applies)
+	if (isEmptyDomain || isEmptyGuide) && !readsEverything(p.Corpus) { // elsewhere, an essay may have this file name
 		p.Report(diag.At(d.File, TitleSpan(d), d.Path).
 			About(d.Path).
 			Say("this document doesn't define any principles").

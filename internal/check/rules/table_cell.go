@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/plaintext"
@@ -97,6 +98,12 @@ func (c *tableCell) explainPrinciple(found *diag.Diagnostic) {
 	d := c.table.Document.Domain
 	if d.Selected() {
 		found.Help("link to the rule, or name it by an id such as “SEC-001” or “%s 1.2”", d.Name)
+		return
+	}
+	if d == nil {
+		found.Tier = diag.TierComparisons // a missing or misnamed file with principles explains it
+		found.About(config.PrinciplesOf(path.Dir(c.table.Document.Path))).
+			Help("name the domain and the principle, for example “messaging P5”")
 		return
 	}
 	title := c.text
@@ -224,8 +231,8 @@ func (c *tableCell) breached() bool {
 	return slices.ContainsFunc(c.row.Cells[0].Mentions, antiPattern) ||
 		slices.ContainsFunc(c.Mentions, func(m *parse.Mention) bool {
 			switch m.Kind {
-			case parse.PrincipleMention:
-				return m.Phase != parse.CertainPhase
+			case parse.PrincipleMention: // in a guide, a number needs a domain
+				return m.Phase != parse.CertainPhase && (d.Domain != nil || d.Reference(m) != nil)
 			case parse.CoreMention:
 				return true
 			case parse.PathMention:
@@ -256,6 +263,9 @@ func (c *tableCell) wrong() string {
 		return "isn't a valid id"
 	case corpus.AntiPatternID:
 		return "isn't an id of the form <domain>-<name>"
+	}
+	if c.table.Document.Domain == nil {
+		return "doesn't name a domain and a principle"
 	}
 	return "isn't a principle"
 }

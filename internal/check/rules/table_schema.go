@@ -201,7 +201,7 @@ func (t *tableChecks) reportUnread(d *corpus.Document, s *corpus.Schema) bool {
 // For example, "| Rule | Core | Why |" resembles a trace table, unless its principles already have trace rows.
 func (t *tableChecks) resemblesSchema(table *corpus.Table) bool {
 	s := table.Schema
-	if !t.corpus.Local().UsesFormat() && s.In == corpus.OutsideDomains {
+	if !t.corpus.IsStrict(table.Document.Path) && s.In == corpus.OutsideDomains {
 		return false
 	}
 	missing := 1

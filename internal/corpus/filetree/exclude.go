@@ -36,16 +36,24 @@ func Skips(cfg *config.Config, name string) bool {
 
 // Reads reports whether a file at this path would be read as a document.
 func Reads(cfg *config.Config, name string) bool {
-	skipped := ExclusionReason(cfg, name) != ""
+	skipped := UnreadReason(cfg, name) != ""
 	if rest, found := strings.CutPrefix(name, GitHubFolder+"/"); found {
 		skipped = config.Hidden(rest) || cfg.Excluded(name)
 	}
 	return !skipped && !lockfile.Contains(name) && config.MatchDocument(cfg.Documents(), name)
 }
 
-// ExclusionReason returns the reason why a path is never read, regardless of collections, or "".
-// For example, .notes/a.md is hidden, and node_modules/a/README.md is in a skipped folder. The imported
-// files in [lockfile.Dir] are an exception, because they are read although that folder is hidden.
+// UnreadReason is like [ExclusionReason], but allows the roadmap and the phase file to be in a hidden folder.
+func UnreadReason(cfg *config.Config, name string) string {
+	if config.Hidden(name) && (name == cfg.Roadmap || name == cfg.Phase) {
+		return settingsReason(cfg, name)
+	}
+	return ExclusionReason(cfg, name)
+}
+
+// ExclusionReason returns the reason why a path is neither read nor published, regardless
+// of collections, or "". For example, .notes/a.md is hidden, and node_modules/a/README.md is in a skipped folder.
+// The imported files in [lockfile.Dir] are an exception, because they are read although that folder is hidden.
 func ExclusionReason(cfg *config.Config, name string) string {
 	if lockfile.Contains(name) && !config.Hidden(lockfile.SourcePath(name)) {
 		return ""
@@ -58,6 +66,11 @@ func ExclusionReason(cfg *config.Config, name string) string {
 			return fmt.Sprintf("atelier skips folders named “%s”", path.Base(dir))
 		}
 	}
+	return settingsReason(cfg, name)
+}
+
+// settingsReason returns why the settings or git leave out a path, or "".
+func settingsReason(cfg *config.Config, name string) string {
 	switch {
 	case slices.ContainsFunc(cfg.Corpora, func(folder string) bool { return InFolder(name, folder) }):
 		return "it is in a separate corpus"
@@ -72,7 +85,7 @@ func ExclusionReason(cfg *config.Config, name string) string {
 // SkipReason returns why a file isn't read as a document, as a clause such as "git ignores it".
 // It returns "" if the file is read.
 func SkipReason(cfg *config.Config, name string) string {
-	why := ExclusionReason(cfg, name)
+	why := UnreadReason(cfg, name)
 	if why == "" && !Reads(cfg, name) {
 		return "it isn't in “collections” or “pages”"
 	}
@@ -81,15 +94,22 @@ func SkipReason(cfg *config.Config, name string) string {
 
 func (t *Tree) noteSkipped(cfg *config.Config, folder string) {
 	encloses := func(glob string) bool { return strings.HasPrefix(folder, CollectionRoot(glob)+"/") }
-	if !Skips(cfg, folder) || !slices.ContainsFunc(cfg.Collections, encloses) {
+	if !Skips(cfg, folder) {
+		return
+	}
+	globs := cfg.Collections
+	if strings.HasPrefix(path.Base(folder), "_") && cfg.IsOtherFolder(folder) {
+		globs = cfg.Pages
+	} else if !slices.ContainsFunc(globs, encloses) {
 		return
 	}
 	entries, _ := fs.ReadDir(t.fsys, folder) // the folder is skipped either way
+	isMarker := func(e fs.DirEntry) bool { return e.Name() == config.SiteMarker }
 	isDocument := func(e fs.DirEntry) bool {
 		name := path.Join(folder, e.Name())
-		return source.IsMarkdown(name) && config.Match(cfg.Collections, name) && !cfg.Excluded(name)
+		return source.IsMarkdown(name) && config.Match(globs, name) && !cfg.Excluded(name)
 	}
-	if slices.ContainsFunc(entries, isDocument) {
+	if slices.ContainsFunc(entries, isDocument) && !slices.ContainsFunc(entries, isMarker) {
 		t.Skipped = append(t.Skipped, folder)
 	}
 }

@@ -83,7 +83,7 @@ func (t *Tree) entry(dir, name string) (exists, link bool) {
 // reportSymlinks reports symbolic links to documents or domains that aren't read under their own path.
 // For example, domains/api/a.md may link to another document, but not to a file outside the root.
 func (t *Tree) reportSymlinks(cfg *config.Config) {
-	globs := cfg.Documents()
+	globs := cfg.NamedDocuments()
 	var missing []string
 	for _, name := range t.linked {
 		real, err := t.Resolve(name)
@@ -94,7 +94,7 @@ func (t *Tree) reportSymlinks(cfg *config.Config) {
 		switch {
 		case config.MatchDocument(globs, name):
 			switch {
-			case found:
+			case found && config.MatchDocument(globs, real):
 				continue
 			case err == ErrOutside:
 				message = "this symbolic link points outside the corpus"

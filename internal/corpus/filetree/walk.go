@@ -23,8 +23,10 @@ import (
 type Tree struct {
 	// Documents and Ignored are sorted. Ignored has the files that the configuration or git ignores.
 	Documents, Ignored []string
-	// Strays are principles documents outside the collections.
+	// Strays are principles documents that the settings leave out.
 	Strays []string
+	// Corpora are the folders that are skipped because they are corpora of their own.
+	Corpora []string
 	// Skipped are folders with documents whose names start with "_" or ".".
 	Skipped []string
 	// Unreadable has an empty document with the reason for each document that must not be read.
@@ -48,7 +50,7 @@ type Tree struct {
 	assetProblems map[string]string            // see [Tree.AssetProblem]
 }
 
-// GitHubFolder is the only hidden folder whose documents are checked. They are never published.
+// GitHubFolder is the only hidden folder whose documents are all checked. They are never published.
 const GitHubFolder = ".github"
 
 // A Cache keeps the results of checking linked files from one walk to the next.
@@ -107,6 +109,7 @@ func Walk(fsys fs.FS, cfg *config.Config, cache *Cache) (*Tree, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the corpus root: %w", err)
 	}
+	t.addHiddenRoadmap(cfg)
 	if err := t.checkSize(cfg); err != nil {
 		return nil, err
 	}
@@ -126,7 +129,7 @@ const maxDepth = 100
 // enter records a folder, or returns [fs.SkipDir].
 func (t *Tree) enter(cfg *config.Config, globs []string, name string) error {
 	base := path.Base(name)
-	if Skips(cfg, name) || cfg.GitIgnored[name] || !cfg.Lists(name) {
+	if Skips(cfg, name) || cfg.GitIgnored[name] || !cfg.Lists(name) || t.isSeparate(cfg, name) {
 		return fs.SkipDir
 	}
 	t.dirs[name] = map[string]bool{}

@@ -196,7 +196,7 @@ func whyUnchecked(c *corpus.Corpus, name string) string {
 		return "git ignores it"
 	case c.Document(name) == nil:
 		return "it isn't among the documents of the corpus"
-	case check.IsFixture(name) && !c.Local().UsesFormat():
+	case check.IsFixture(name) && !c.IsStrict(name):
 		return "it counts as test data"
 	}
 	return ""

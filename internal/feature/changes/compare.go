@@ -3,6 +3,7 @@ package changes
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -113,7 +114,7 @@ func (c *comparison) compareViolations() {
 		added[d] = true
 	}
 	left.by(func(v *corpus.Violation) string {
-		return c.current(v.Document, v.Document.Domain.Path) + "\x00" + c.rowText(v)
+		return c.current(v.Document, folderOf(v.Document)) + "\x00" + c.rowText(v)
 	})
 	for before, after := range left.now {
 		name := after.Document.Path
@@ -132,9 +133,17 @@ func (c *comparison) compareViolations() {
 	}
 }
 
-// violations returns the rows of a document in a domain. The document may be nil.
+// folderOf returns the folder of a document's domain, or else its own folder.
+func folderOf(d *corpus.Document) string {
+	if d.Domain != nil {
+		return d.Domain.Path
+	}
+	return path.Dir(d.Path)
+}
+
+// violations returns the rows of a document, which may be nil.
 func violations(d *corpus.Document) []*corpus.Violation {
-	if d == nil || d.Domain == nil {
+	if d == nil {
 		return nil
 	}
 	return d.Violations()

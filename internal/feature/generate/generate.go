@@ -132,7 +132,7 @@ func reads(d *corpus.Document) bool {
 		return false
 	}
 	hasRules := d.Kind == corpus.KindDerived || d.Kind == corpus.KindFirstPrinciples || d.Domain.Selected()
-	return hasRules || config.DomainOf(d.Path) != ""
+	return hasRules || d.Kind == corpus.KindCore || len(d.ViolationTables) > 0 || config.DomainOf(d.Path) != ""
 }
 
 // Refresh returns the changes that update the existing blocks of all generators. It creates no files.

@@ -147,14 +147,18 @@ func NewPlan(c *corpus.Corpus, files fs.FS, plain []corpus.PlainPath, operations
 
 // requireReadable returns an error if a file may have references that the corpus doesn't know.
 func requireReadable(c *corpus.Corpus) error {
+	// Next to principles, another page doesn't stop the command. It may be an agent file, which is written again.
+	isOptional := func(problem *diag.Diagnostic) bool { return !c.Config.Plain && c.IsOtherPage(problem.File.Path) }
 	for _, problem := range c.Problems() {
-		if problem.Rule == "source/conflict-marker" {
+		if problem.Rule == "source/conflict-marker" && !isOptional(problem) {
 			place := placeAt(problem.File, problem.Span.Start, "unresolved merge conflict")
 			return fmt.Errorf("%s; resolve it, then run the command again", place)
 		}
 	}
-	if unread := c.UnreadFiles(); len(unread) > 0 && !c.Config.Plain {
-		return fmt.Errorf("cannot update the references in %s: %s", unread[0].File.Path, unread[0].Message)
+	for _, unread := range c.UnreadFiles() {
+		if !c.Config.Plain && !isOptional(unread) {
+			return fmt.Errorf("cannot update the references in %s: %s", unread.File.Path, unread.Message)
+		}
 	}
 	return nil
 }

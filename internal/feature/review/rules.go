@@ -48,9 +48,6 @@ func describeUnknown(c *corpus.Corpus, name string, err error) string {
 }
 
 func violationIDCollision(p *check.Pass, d *corpus.Document) {
-	if d.Domain == nil {
-		return
-	}
 	span := func(row *Row) source.Span { return d.ViolationRowAt(row.Start).Span }
 	byID := map[string]*Row{}
 	for _, row := range RowsOf(p.Corpus, d) {

@@ -48,16 +48,19 @@ type Violation struct {
 	Rows []*Row
 }
 
-// Rows returns all rows of a corpus in the order of domains, documents, and lines. Those of the register are last.
+// Rows returns all rows of a corpus in the order of domains, documents, and lines. Those of guides follow, and
+// those of the register are last.
 func Rows(c *corpus.Corpus) []*Row {
 	var rows []*Row
 	inTables := map[string]bool{} // by anti-pattern
+	var documents []*corpus.Document
 	for _, d := range c.Domains {
-		for _, doc := range d.Documents {
-			for _, row := range RowsOf(c, doc) {
-				rows = append(rows, row)
-				inTables[row.AntiPattern] = true
-			}
+		documents = append(documents, d.Documents...)
+	}
+	for _, doc := range append(documents, c.Guides()...) {
+		for _, row := range RowsOf(c, doc) {
+			rows = append(rows, row)
+			inTables[row.AntiPattern] = true
 		}
 	}
 	for _, a := range c.AntiPatterns {
@@ -68,16 +71,19 @@ func Rows(c *corpus.Corpus) []*Row {
 	return rows
 }
 
-// RowsOf returns the rows of the violation tables in a document of a domain.
+// RowsOf returns the rows of the violation tables in a document. A row of a guide needs a principle.
 func RowsOf(c *corpus.Corpus, doc *corpus.Document) []*Row {
 	var rows []*Row
 	taken := map[string]int{}
 	for _, v := range doc.Violations() {
+		if v.Domain() == nil {
+			continue
+		}
 		row := &Row{
 			Text:        v.Text,
 			Code:        v.Code,
 			AntiPattern: c.AntiPatternOf(v),
-			Domain:      doc.Domain,
+			Domain:      v.Domain(),
 			Document:    doc,
 			Start:       v.Span.Start,
 		}

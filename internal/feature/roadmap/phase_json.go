@@ -58,7 +58,7 @@ func (s *State) Span(name string) source.Span {
 
 // Files returns the path of phase.json, the only file other than documents that this package reads.
 func Files(c *corpus.Corpus) []string {
-	if filetree.ExclusionReason(c.Config, c.Config.Phase) != "" {
+	if filetree.UnreadReason(c.Config, c.Config.Phase) != "" {
 		return nil
 	}
 	return []string{c.Config.Phase}
@@ -76,7 +76,7 @@ func stateFile(c *corpus.Corpus) (*source.File, []*diag.Diagnostic) {
 	if exists, isFolder, _ := c.Find(name); !exists || isFolder {
 		return nil, nil
 	}
-	why := filetree.ExclusionReason(c.Config, name)
+	why := filetree.UnreadReason(c.Config, name)
 	if why == "" {
 		return c.File(name)
 	}

@@ -100,7 +100,7 @@ func firstCollection(c *corpus.Corpus) string {
 	}
 	base, _ := doublestar.SplitPattern(c.Config.Collections[0])
 	if base == "." && (c.Import != nil || c.Config.Plain) && c.Local().Core == nil {
-		return "principles" // with a folder named "domains", the other Markdown files would no longer be read
+		return "principles" // a folder named "domains" would give a role to files such as ROADMAP.md
 	}
 	if base == "." && c.Core != nil { // each Markdown file is a document
 		return path.Dir(path.Dir(c.Core.Path))

@@ -6,13 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 	"atelier/internal/feature/scaffold"
@@ -77,12 +75,6 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 		return err
 	}
 	defer w.Close()
-	before, err := w.Config(ctx)
-	wasPlain := err == nil && before.Plain
-	if wasPlain && before.Origins["pages"] != "" {
-		return fmt.Errorf("%s already has a configuration for its documents; to add principles, run atelier init %s",
-			dir, filepath.Join(dir, "principles"))
-	}
 	fsys, err := w.FS()
 	if err != nil {
 		return err
@@ -104,11 +96,6 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 	}
 	if len(rows) > 0 {
 		o.note("listed your documents in %s; make sure that the oldest come first", rows[0].Path)
-	}
-	if wasPlain && before.Lists(".") {
-		o.warn("your other Markdown files are no longer checked or published; "+
-			"to keep them, put this line in %s:\n  collections: [\"**/*.md\"]",
-			path.Join(filepath.ToSlash(dir), config.FileName))
 	}
 	if top, folder := workspace.RepositoryOf(dir); folder != "" && scaffold.HasCI(os.DirFS(top)) {
 		o.warn("this is a separate corpus; make sure that your CI job also runs atelier check -C %s",

@@ -35,7 +35,6 @@ var secretFiles = map[string]string{
 	"secrets.txt":                 "ignored by git",
 	"private/key.json":            "ignored by git",
 	"domains/a/local.md":          "ignored by git",
-	"notes/meeting.md":            "in no collection",
 	"page.html":                   "a type that runs scripts",
 	"code.js":                     "a type that runs scripts",
 	"drawing.svg":                 "a drawing that runs scripts",
@@ -106,8 +105,8 @@ func secretCorpus(t *testing.T, configuration string) (dir string, secrets map[s
 func TestSecrets(t *testing.T) {
 	for name, configuration := range map[string]string{
 		"usual":       "exclude: ['ignored/**', '**/ignored.md']\n",
-		"all files":   "collections: ['**/*']\nexclude: ['ignored/**', '**/ignored.md', notes/**]\n",
-		"other roles": "collections: ['**/*.md']\nexclude: ['ignored/**', '**/ignored.md', notes/**]\nphase: secrets.txt\nmanifest: domains/a/link3.md\n",
+		"all files":   "collections: ['**/*']\nexclude: ['ignored/**', '**/ignored.md']\n",
+		"other roles": "collections: ['**/*.md']\nexclude: ['ignored/**', '**/ignored.md']\nphase: secrets.txt\nmanifest: domains/a/link3.md\n",
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir, secrets := secretCorpus(t, configuration)

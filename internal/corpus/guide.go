@@ -1,0 +1,48 @@
+package corpus
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"atelier/internal/base/config"
+	"atelier/internal/base/xslices"
+	"atelier/internal/corpus/filetree"
+	"atelier/internal/parse"
+)
+
+// Guides returns the documents of the kind [KindGuide], by path.
+func (c *Corpus) Guides() []*Document {
+	return xslices.Filter(c.Documents, func(d *Document) bool { return d.Kind == KindGuide })
+}
+
+// CollectionOf returns the folder of a guide's collection, such as "languages".
+func (c *Corpus) CollectionOf(guide *Document) string { return c.collectionOf(guide.Path) }
+
+// isGuide reports whether a document outside of domains is a guide. The README of a whole collection isn't one.
+func (c *Corpus) isGuide(d *Document) bool {
+	folder := c.collectionFolder(d.Path)
+	isIndex := path.Dir(d.Path) == folder && strings.EqualFold(path.Base(d.Path), "README.md")
+	return folder != "" && !isIndex && c.UsesFormat() && !c.hasSelector(d.Path)
+}
+
+// collectionFolder returns the folder of the collection that contains a path. It returns "" outside of collections,
+// and for a collection without a folder, which says nothing about its files.
+func (c *Corpus) collectionFolder(name string) string {
+	for _, glob := range c.Config.Collections {
+		if root := filetree.CollectionRoot(glob); root != "." && config.MatchDocument([]string{glob}, name) {
+			return root
+		}
+	}
+	return ""
+}
+
+// onlyApplies reports whether a document cites principles, and shows no sign of its own: no heading, no trace table,
+// and no "derives from" sentence. Then its folder isn't a domain, even if it is named first-principles.md.
+func onlyApplies(d *Document) bool {
+	cites := func(m *parse.Mention) bool { return m.Kind == parse.PrincipleMention || m.Principle > 0 }
+	isTrace := func(t *parse.Table) bool { return t.HasColumn("p-rule") }
+	derives := func(b *parse.Block) bool { return len(b.DerivedCores()) > 0 }
+	return len(d.Principles) == 0 && slices.ContainsFunc(d.Mentions, cites) &&
+		!slices.ContainsFunc(d.Tables, isTrace) && !slices.ContainsFunc(d.Blocks, derives)
+}
