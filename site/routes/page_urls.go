@@ -45,6 +45,10 @@ var siteAssets = []string{
 	assetsFolder + "mermaid.min.js",
 	assetsFolder + "print.css",
 	assetsFolder + "site.js",
+	assetsFolder + "source-serif-latin-bold.woff2",
+	assetsFolder + "source-serif-latin-italic.woff2",
+	assetsFolder + "source-serif-latin.woff2",
+	assetsFolder + "source-serif-license.txt",
 	assetsFolder + "style.css",
 	SearchScript,
 }

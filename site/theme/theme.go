@@ -1,4 +1,4 @@
-// Package theme contains the look of a site: the HTML templates in templates/, and the styles, scripts, and font in
+// Package theme contains the look of a site: the HTML templates in templates/, and the styles, scripts, and fonts in
 // assets/. Both folders are embedded in the program. Package pages computes the data for the templates.
 package theme
 
