@@ -30,8 +30,13 @@
   theme(store.get("atelier-theme"));
 
   // Keyboard shortcuts. Readers who use voice control can turn off the single-key ones.
-  const single = (on) =>
-    on === undefined ? store.get("atelier-single-keys") !== "off" : store.set("atelier-single-keys", on ? "" : "off");
+  function singleKeysAreOn() {
+    return store.get("atelier-single-keys") !== "off";
+  }
+
+  function setSingleKeys(on) {
+    store.set("atelier-single-keys", on ? "" : "off");
+  }
 
   addEventListener("DOMContentLoaded", () => {
     themes();
@@ -106,8 +111,8 @@
       if (e.altKey) return;
       const command = e.ctrlKey || e.metaKey,
         typing = e.target.closest?.("input, select, textarea, [contenteditable]");
-      if (command ? e.key.toLowerCase() === "k" : e.key === "/" && !typing && single()) find(e);
-      else if (e.key === "?" && !command && !typing && single()) keys();
+      if (command ? e.key.toLowerCase() === "k" : e.key === "/" && !typing && singleKeysAreOn()) find(e);
+      else if (e.key === "?" && !command && !typing && singleKeysAreOn()) keys();
     });
   }
 
@@ -121,8 +126,8 @@
 <p><label class="tick"><input type="checkbox"> Single keys (/ and ?) work</label></p>`;
       document.body.append(help);
       const box = $("input", help);
-      box.checked = single();
-      box.onchange = () => single(box.checked);
+      box.checked = singleKeysAreOn();
+      box.onchange = () => setSingleKeys(box.checked);
       help.onclick = (e) => {
         if (e.target === help) help.close();
       };
