@@ -42,13 +42,20 @@
     themes();
     dialogs();
     copying();
-    navigation();
-    reading();
+    whenStyled(navigation);
+    whenStyled(reading);
     filtering();
     cards();
     tabs();
     diagrams();
   });
+
+  // The page can be parsed before its style sheet arrives. Until then, all measurements are wrong.
+  function whenStyled(action) {
+    const styles = $("link[rel=stylesheet]");
+    if (styles.sheet) action();
+    else styles.addEventListener("load", action);
+  }
 
   // The theme follows the system until the reader chooses one.
   function themes() {
@@ -77,7 +84,10 @@
       e.preventDefault();
       if (!dialog.open) dialog.showModal();
     };
-    $(".open-menu").addEventListener("click", (e) => open(e, menu));
+    $(".open-menu").addEventListener("click", (e) => {
+      open(e, menu);
+      scrollToCurrent(menu);
+    });
     for (const d of [menu, quick])
       d?.addEventListener("click", (e) => {
         if (e.target !== d && !e.target.closest(".close, a[href]")) return;
@@ -190,13 +200,18 @@
     });
   }
 
-  // Scroll a long sidebar to the current page. On phones, close the contents list before it covers its target.
+  // scrollToCurrent scrolls a long sidebar or menu to the link of the current page.
+  function scrollToCurrent(list) {
+    const current = all("[aria-current]", list).at(-1);
+    if (!current) return;
+    const top = current.getBoundingClientRect().top - list.getBoundingClientRect().top;
+    if (top > innerHeight * 0.75) list.scrollTop += top - list.clientHeight / 3;
+  }
+
+  // On phones, the contents list closes before it covers its target.
   function navigation() {
-    const side = $(".side"),
-      current = $(".side .tree [aria-current]"),
-      toc = $(".toc");
-    const top = current ? current.getBoundingClientRect().top - side.getBoundingClientRect().top : 0;
-    if (top > innerHeight * 0.6) side.scrollTop += top - side.clientHeight / 3;
+    for (const sidebar of all(".side")) scrollToCurrent(sidebar);
+    const toc = $(".toc");
     toc?.addEventListener("click", (e) => {
       if (e.target.closest("a")) toc.open = false;
     });
