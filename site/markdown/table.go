@@ -10,8 +10,8 @@ import (
 	"atelier/site/markup"
 )
 
-// A table with at least wideTable columns extends into the margin.
-const wideTable = 5
+// A table with at least wideTable columns extends into the margin, as far as its text needs.
+const wideTable = 4
 
 func (r *renderer) table(n *extast.Table) {
 	header := n.FirstChild()
