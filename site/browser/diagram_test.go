@@ -3,10 +3,16 @@ package browser
 import (
 	"bytes"
 	"path"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"testing"
 
 	"atelier/internal/base/longtest"
+	"atelier/internal/corpus"
+	"atelier/internal/corpus/corpustest"
+	"atelier/site"
 )
 
 // document returns the smallest derived document with or without a diagram.
@@ -20,8 +26,7 @@ func (b *built) document(withDiagram bool) string {
 	return smallest
 }
 
-// TestDiagram checks that a diagram is drawn, obeys the policy, and is readable on a
-// phone.
+// TestDiagram checks that a diagram is drawn and obeys the policy.
 func TestDiagram(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
@@ -32,10 +37,69 @@ func TestDiagram(t *testing.T) {
 	b := open(t, host(t, own(t)), narrow)
 	b.visit(page)
 	b.await(`document.querySelector(".diagram .drawing svg")`)
-	b.check("its text can be read", `(() => { const s = document.querySelector(".drawing svg"); return s.getBoundingClientRect().width > 0.7 * s.viewBox.baseVal.width; })()`)
 	b.check("the source is hidden", `!document.querySelector(".diagram > pre").checkVisibility()`)
 	b.check("the drawing has a name", `document.querySelector(".drawing").ariaLabel.length > 20`)
 	b.notSideways(page)
+}
+
+// A drawing is a diagram as a reader sees it, in CSS pixels.
+type drawing struct {
+	Source        string
+	Hidden, Label float64 // the width that is cut off, and the size of the smallest label
+}
+
+// drawings shows the diagrams of a Markdown text on one page, and measures them.
+func drawings(t *testing.T, text string, v view) []drawing {
+	t.Helper()
+	fsys := corpustest.FS(map[string]string{"review/diagrams.md": "# Diagrams\n\n" + text})
+	built, err := build(fsys, func(*corpus.Corpus) site.Options { return site.Options{} })
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := open(t, host(t, built), v)
+	b.visit("review/diagrams.html")
+	for i := range strings.Count(text, "```mermaid") {
+		b.await(`document.querySelectorAll(".drawing svg").length > ` + strconv.Itoa(i))
+	}
+	return eval[[]drawing](b, `[...document.querySelectorAll(".drawing")].map((place) => {
+		const svg = place.firstChild;
+		const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
+		const labels = [...svg.querySelectorAll("text, span")].filter((e) => e.textContent.trim());
+		const size = Math.min(...labels.map((e) => parseFloat(getComputedStyle(e).fontSize)));
+		return { source: place.ariaLabel, hidden: place.scrollWidth - place.clientWidth, label: size * scale };
+	})`)
+}
+
+// TestOurDiagramsFit checks that each diagram of this repository is whole and readable, also on a phone.
+func TestOurDiagramsFit(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	block := regexp.MustCompile("(?s)\n```mermaid\n.*?```\n")
+	var blocks []string
+	for name, content := range own(t).files {
+		if path.Ext(name) == ".md" {
+			blocks = append(blocks, block.FindAllString(string(content), -1)...)
+		}
+	}
+	if len(blocks) == 0 {
+		t.Fatal("no document of this repository has a diagram")
+	}
+	for _, v := range []view{wide, narrow} {
+		for _, d := range drawings(t, strings.Join(blocks, ""), v) {
+			if d.Hidden > 0 || d.Label < 11 {
+				t.Errorf("%s: %v px are cut off, and labels have %.1f px; redraw\n%s", v, d.Hidden, d.Label, d.Source)
+			}
+		}
+	}
+}
+
+func TestDiagramThatCannotFitStaysReadable(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	const fan = "```mermaid\nflowchart TB\nHarbor --> Ferry & Trawler & Tanker & Tugboat & Dredger & Lifeboat & Barge\n```\n"
+	if d := drawings(t, fan, narrow)[0]; d.Hidden == 0 || d.Label < 11 {
+		t.Errorf("%v px are cut off, and labels have %.1f px; want it to scroll, with 11 px", d.Hidden, d.Label)
+	}
 }
 
 // TestHostileDiagram checks that a diagram can't run scripts, send requests, or cover other content, and that

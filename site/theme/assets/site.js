@@ -333,52 +333,69 @@
         const isText = found === "<" || (found.startsWith("<<") && /^ *(flowchart|graph)\b/m.test(text));
         return isText ? found.replaceAll("<", "#lt;") : found;
       });
+    const fontFamily = "Geist, system-ui, sans-serif";
+    const fontSize = 14;
+    const minFontSize = 11;
+    const themeVariables = () => ({
+      fontFamily,
+      fontSize: `${fontSize}px`,
+      background: color("paper"),
+      primaryColor: color("tint"),
+      primaryTextColor: color("ink"),
+      primaryBorderColor: color("accent"),
+      lineColor: color("soft"),
+      textColor: color("ink"),
+      noteBkgColor: color("sunk"),
+      noteTextColor: color("ink"),
+      noteBorderColor: color("line"),
+      actorBkg: color("tint"),
+      actorBorder: color("accent"),
+      actorLineColor: color("half"),
+      edgeLabelBackground: color("paper"),
+      secondaryColor: color("sunk"),
+      tertiaryColor: color("raised"),
+    });
+    const regularLayout = {
+      flowchart: { nodeSpacing: 35, rankSpacing: 35 },
+      sequence: { wrap: true, mirrorActors: false, diagramMarginX: 8, height: 44, actorMargin: 70 },
+    };
+    const narrowLayout = {
+      flowchart: { nodeSpacing: 20, rankSpacing: 30, wrappingWidth: 140, padding: 8 },
+      sequence: { ...regularLayout.sequence, width: 102, actorMargin: 8, wrapPadding: 4, diagramMarginX: 2 },
+    };
+    // A diagram that is too wide gets the narrow layout, and a flowchart then runs downward.
+    const topToBottom = (text) => text.replace(/^([ \t]*(?:flowchart|graph)[ \t]+)(?:LR|RL)\b/m, "$1TB");
+    let rendered = 0;
+    const render = async (text, layout) => {
+      const safety = { startOnLoad: false, securityLevel: "strict", secure, dompurifyConfig };
+      const look = { theme: "base", themeVariables: themeVariables(), fontFamily, fontSize };
+      mermaid.initialize({ ...safety, ...look, ...layout });
+      rendered++;
+      const { svg } = await mermaid.render(`A-diagram-${rendered}`, text);
+      return filtered(svg).firstElementChild;
+    };
+    // A drawing shrinks only while its labels stay readable. After that, it scrolls.
+    const minWidth = (drawing) => Math.ceil((drawing.viewBox.baseVal.width * minFontSize) / fontSize);
     const draw = async (figure) => {
-      const source = $("pre", figure),
-        variables = {
-          fontFamily: "Geist, system-ui, sans-serif",
-          fontSize: "14px",
-          background: color("paper"),
-          primaryColor: color("tint"),
-          primaryTextColor: color("ink"),
-          primaryBorderColor: color("accent"),
-          lineColor: color("soft"),
-          textColor: color("ink"),
-          noteBkgColor: color("sunk"),
-          noteTextColor: color("ink"),
-          noteBorderColor: color("line"),
-          actorBkg: color("tint"),
-          actorBorder: color("accent"),
-          edgeLabelBackground: color("paper"),
-          secondaryColor: color("sunk"),
-          tertiaryColor: color("raised"),
-        };
-      try {
-        mermaid.initialize({
-          startOnLoad: false,
-          securityLevel: "strict",
-          secure,
-          dompurifyConfig,
-          theme: "base",
-          themeVariables: variables,
-        });
-        const { svg } = await mermaid.render(
-          `A-diagram-${figures.indexOf(figure)}`,
-          escapeBrackets(source.textContent),
-        );
-        const place = $(".drawing", figure) || figure.appendChild(document.createElement("div"));
-        place.className = "drawing";
-        place.replaceChildren(filtered(svg));
-        // Smaller text would be unreadable, so a wide diagram scrolls instead.
-        const drawing = place.firstElementChild;
-        drawing.style.minWidth = `${drawing.viewBox.baseVal.width * 0.75}px`;
-        place.tabIndex = 0;
-        place.setAttribute("role", "img");
-        place.setAttribute("aria-label", source.textContent);
-        source.hidden = true;
-      } catch {
-        /* the source stays */
+      const source = $("pre", figure);
+      const text = escapeBrackets(source.textContent);
+      const room = figure.clientWidth || $("main").clientWidth; // a figure in a closed tab has no width
+      await document.fonts.load(`${fontSize}px Geist`).catch(() => {}); // Mermaid measures the labels
+      let drawing = await render(text, regularLayout);
+      if (minWidth(drawing) > room) {
+        const narrow = await render(topToBottom(text), narrowLayout);
+        if (minWidth(narrow) < minWidth(drawing)) drawing = narrow;
       }
+      drawing.style.width = `${drawing.viewBox.baseVal.width}px`;
+      drawing.style.minWidth = `${minWidth(drawing)}px`;
+      drawing.style.maxWidth = "100%";
+      const place = $(".drawing", figure) || figure.appendChild(document.createElement("div"));
+      place.className = "drawing";
+      place.tabIndex = 0;
+      place.setAttribute("role", "img");
+      place.setAttribute("aria-label", source.textContent);
+      place.replaceChildren(drawing);
+      source.hidden = true;
     };
     let loading;
     const load = (src) =>
@@ -393,7 +410,7 @@
         turn = turn
           .then(() => load(figure.dataset.script))
           .then(() => draw(figure))
-          .catch(() => {});
+          .catch(() => {}); // the source stays
     };
     // A browser doesn't wait for drawings when it prints, so diagrams that are out of view are drawn too.
     // A busy browser may never be idle, so the wait has a limit.
