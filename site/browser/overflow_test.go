@@ -2,9 +2,13 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"atelier/internal/base/longtest"
+	"atelier/internal/corpus"
+	"atelier/internal/corpus/corpustest"
+	"atelier/site"
 )
 
 // sideways names the elements that make the fully expanded page scroll sideways, or is "".
@@ -135,4 +139,23 @@ func TestTablesOnPhones(t *testing.T) {
 	b.await(shaded)
 	b.look(wide)
 	b.await(`!` + shaded)
+}
+
+func TestTablesUseTheMarginIfTheyNeedIt(t *testing.T) {
+	t.Parallel()
+	const head = "\n| A | B | C | D |\n|---|---|---|---|\n"
+	long := strings.Repeat("| The gate opens when the water is level on both sides ", 4)
+	fsys := corpustest.FS(map[string]string{
+		"review/gates.md": "# Gates\n\nText.\n" + head + "| 1 | 2 | 3 | 4 |\n" + head + long + "|\n",
+	})
+	built, err := build(fsys, func(*corpus.Corpus) site.Options { return site.Options{} })
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := open(t, host(t, built), wide)
+	b.visit("review/gates.html")
+	widths := eval[[]int](b, `[...document.querySelectorAll("article, article > p, table")].map((e) => e.offsetWidth)`)
+	if len(widths) != 4 || widths[2] != widths[1] || widths[3] != widths[0] {
+		t.Errorf("the page, the text, a short table, and a long table have the widths %v", widths)
+	}
 }

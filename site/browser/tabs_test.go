@@ -28,6 +28,12 @@ const tabsPage = `# Install
 ??? note "Why"
 
     It is faster.
+
+<details><summary>Older versions</summary>
+
+Use the archive.
+
+</details>
 `
 
 const visibleTabs = `[...document.querySelectorAll(".tab")].map((e) => e.checkVisibility()).join()`
@@ -54,6 +60,7 @@ func TestTabsWithoutScripts(t *testing.T) {
 	call(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 	b.check("all tabs are printed", visibleTabs+` === "true,true"`)
 	b.check("a closed admonition is printed", `document.querySelector("details.alert p").checkVisibility()`)
+	b.check("closed details are printed", `document.querySelector("article details:not(.alert) p").checkVisibility()`)
 	call(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "screen"})
 
 	b.follow(".alert a", "review/install.html#homebrew")
