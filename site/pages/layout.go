@@ -130,6 +130,8 @@ type side struct {
 	Up    *row
 	Links []row
 	Rules []row
+	// Collections follow the links, each under its own heading.
+	Collections groups[row]
 	// Tree has the items of the navigation tree, which replace all other fields but the title.
 	Tree template.HTML
 }
@@ -380,10 +382,7 @@ func (s *builder) addSiteSide(f *frame) {
 	case s.onlyDomain() != nil:
 		f.Side = s.domainSide(s.onlyDomain(), f.url, true)
 	default:
-		f.Side = &side{Title: "Domains"}
-		for _, d := range s.largestDomains() {
-			f.Side.Links = append(f.Side.Links, row{Text: catalog.DomainTitle(d), URL: s.domainLink(f.url, d)})
-		}
+		f.Side = s.collectionsSide(f.url)
 	}
 }
 
