@@ -3,7 +3,6 @@ package pages
 import (
 	"fmt"
 	"html/template"
-	"net/url"
 
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -136,15 +135,8 @@ func withCode(text string, code []parse.Range, part parse.Range, prose func(stri
 
 // checklistLink returns a link to the review page with one or more domains chosen, or "" if there is no such page.
 func (s *plan) checklistLink(from string, domains ...*corpus.Domain) string {
-	page := s.index.Checklists
-	switch {
-	case page == "":
+	if s.index.Checklists == "" {
 		return ""
-	case !routes.SplitsIndexPages(s.Corpus):
-		slugs := xslices.Map(domains, func(d *corpus.Domain) string { return routes.DomainSlug(s.Corpus, d) })
-		return routes.Relative(from, page, "") + "?" + url.Values{"domain": slugs}.Encode()
-	case len(domains) == 1:
-		page = routes.DomainIndexPage(s.Corpus, page, domains[0])
 	}
-	return routes.Relative(from, page, "")
+	return routes.ChecklistLink(s.Corpus, from, domains)
 }

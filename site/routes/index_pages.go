@@ -1,7 +1,6 @@
 package routes
 
 import (
-	"path"
 	"slices"
 
 	"atelier/internal/corpus"
@@ -16,7 +15,7 @@ func indexPages(c *corpus.Corpus) IndexPages {
 		in.Domains = "domains.html"
 	}
 	if slices.ContainsFunc(c.Domains, func(d *corpus.Domain) bool { return len(d.Principles) > 0 }) {
-		in.Checklists = path.Join(c.Config.Review, "checklists.html")
+		in.Checklists = checklistPage(c)
 	}
 	return in
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/site/routes"
 )
@@ -18,6 +19,23 @@ type Export struct {
 	Link Links
 	// ViolationLink returns the URL of a violation's row, for the format "markdown". It may be nil.
 	ViolationLink func(*Violation) string
+	// Page is the URL of this checklist on the site, for the formats "markdown" and "github". It may be "".
+	Page string
+}
+
+// PageOnSite returns the URL of the checklist page of the site at a URL, with the domains of this list chosen.
+func (l *Checklist) PageOnSite(c *corpus.Corpus, site string) string {
+	domains := xslices.Map(l.Domains, func(d *Domain) *corpus.Domain { return d.Domain })
+	return strings.TrimSuffix(site, "/") + "/" + routes.ChecklistLink(c, "", domains)
+}
+
+// pageLink returns a paragraph with the link to the site, after a blank line, or "".
+func (e Export) pageLink() string {
+	if e.Page == "" {
+		return ""
+	}
+	url := strings.NewReplacer("(", "%28", ")", "%29").Replace(e.Page)
+	return "\n[Review this change on the site](" + url + ")\n"
 }
 
 // Links returns the URL of a principle's whole text, escaped for use in Markdown.

@@ -132,6 +132,7 @@ func (e Export) forTerminal() string {
 	} else {
 		w.line("", introduction)
 	}
+	w.WriteString(e.pageLink())
 	shown, folded := e.split()
 	for _, d := range shown {
 		w.domain(d)

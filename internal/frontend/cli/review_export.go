@@ -86,7 +86,11 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 	case o.format == "json" || o.format == "csv": // Markdown says it itself
 		o.note("no principle applies to the changed files")
 	}
-	return o.writeExport(ctx, s, review.Export{Checklist: list, Link: o.links(s)})
+	export := review.Export{Checklist: list, Link: o.links(s)}
+	if site := s.Corpus().Config.Site.BaseURL; site != "" && list.Change != nil {
+		export.Page = list.PageOnSite(s.Corpus(), site)
+	}
+	return o.writeExport(ctx, s, export)
 }
 
 // changedFiles returns the paths that --since or --paths-from name.
