@@ -75,6 +75,9 @@ func (s *Site) searchFiles(sink outdir.Sink) error {
 			return err
 		}
 	}
+	if err := sink(routes.WordsScript, contentWriter(search.WordsScript())); err != nil {
+		return err
+	}
 	client, err := search.Client()
 	if err != nil {
 		return err

@@ -99,6 +99,9 @@ func (s *Site) Render(url string) (content []byte, ok bool, err error) {
 		content, err := s.sanitizedSVG(name)
 		return content, err == nil, err
 	}
+	if url == routes.WordsScript {
+		return search.WordsScript(), true, nil
+	}
 	if url == routes.SearchScript {
 		content, err := search.Client()
 		return content, err == nil, err

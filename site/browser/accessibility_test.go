@@ -195,8 +195,8 @@ func TestAxeOfStates(t *testing.T) {
 	b.inspect("filtered to nothing", both...)
 
 	b.visit("review/checklists.html?domain=tide")
-	b.await(counter + ` === "0 of 3 checked"`)
-	b.click(".unfold", ".check input", ".reset", ".check input")
+	b.await(counter + ` === "0 of 3 marked"`)
+	b.click(".unfold", ".found input", ".review-result .reset", ".found input", ".check:last-child [value=fine]")
 	b.inspect("checklist", both...)
 }
 

@@ -4,8 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/longtest"
 	"atelier/internal/corpus"
+	"atelier/internal/corpus/corpustest"
 	"atelier/site"
 	"atelier/site/sitetest"
 )
@@ -44,44 +46,173 @@ func TestChecklistChoosesAndFilters(t *testing.T) {
 	b.press(enter)
 	b.focusByTab(".picker [value=tide]")
 	b.press(" ")
-	b.await(counter + ` === "0 of 4 checked"`)
+	b.await(counter + ` === "0 of 4 marked"`)
 	b.check("the URL has the choice", `new URLSearchParams(location.search).getAll("domain").length === 2`)
 
-	b.filter("STOPPED clock")
-	shows("tide P2, tide/P2/no-clock-or-clock-has-stopped")
+	const noClock = "tide P2, tide/P2/no-clock-or-clock-has-stopped"
+	b.filter("STOPPED clo")
+	shows(noClock)
 	b.write("flags") // only in a domain that isn't chosen
 	b.await(`document.querySelector(".none").checkVisibility()`)
-	b.click(".picker button")
+	b.write("stopping clocks") // other forms of the words
+	shows(noClock)
+	b.write("flags")
+	b.click(".choose-all", ".choose-all") // clears the choice, and then chooses all
 	shows("signal P1")
 }
 
-func TestChecklistAnnouncesOldMarks(t *testing.T) {
+const harbor = `-- domains/lock/first-principles.md --
+# Lock
+
+### P1. One Gate at a Time
+
+Close one gate before you open the other.
+
+### P2. Levels are Equal
+
+Wait for the water.
+
+### P3. Calls are Repeated
+
+Make one retry on the radio.
+
+## Violations
+
+| Violation | Principle | Id |
+|---|---|---|
+| Both gates open | P1 | both-gates |
+| Gate left ajar | P1 | ajar |
+-- domains/pier/first-principles.md --
+# Pier
+
+### P1. Lines are Doubled
+
+Tie each boat with two ropes.
+-- languages/morse/first-principles.md --
+# Morse
+
+### P1. Pauses are Even
+
+Count them.
+`
+
+func harborSite(t *testing.T) *built {
+	return ready(t, func() (*built, error) {
+		options := site.Options{URL: "https://example.org/"}
+		return build(sitetest.Archive(harbor), func(*corpus.Corpus) site.Options { return options })
+	})
+}
+
+// activate presses a key on the control of a selector.
+func (b *tab) activate(selector, key string) {
+	b.t.Helper()
+	b.focusByTab(selector)
+	b.press(key)
+}
+
+// reload loads the page again, and waits until its scripts have run.
+func (b *tab) reload() {
+	b.t.Helper()
+	eval[bool](b, `window.isOldPage = true, setTimeout(() => location.reload()), true`)
+	b.await(`!window.isOldPage && document.readyState === "complete"`)
+}
+
+// TestWholeReview reviews a change on a phone with the keyboard, from the choice of domains to the pasted comment.
+func TestWholeReview(t *testing.T) {
+	t.Parallel()
+	b := open(t, host(t, harborSite(t)), narrow)
+	b.visit(checklistPage)
+	b.check("the page opens with the choice", shownItems+` === "" && `+inWindow(".picker [value=morse]"))
+	b.activate(".picker [value=lock]", " ")
+	b.activate(".picker [value=pier]", " ")
+	b.activate(".begin", enter)
+	b.await(shownItems + ` === "lock P1, lock P2, lock P3, pier P1"`)
+
+	b.activate(`[data-id="lock P1"] .folder`, enter)
+	b.activate(`[data-id="both-gates"] input`, " ")
+	b.activate(`[data-id="lock P1"] textarea`, "See gate.go:12."+enter+"Add a guard.")
+	b.activate(`[data-id="lock P2"] [value=fine]`, enter)
+	b.activate(`[data-id="lock P2"] .add-note`, enter+"Well done.")
+	b.activate(`[data-id="pier P1"] [value=breached]`, enter)
+	const progress = counter + ` === "3 of 4 marked, 2 findings"`
+	b.await(progress)
+
+	b.reload()
+	b.await(progress)
+	b.check("the violations stay open", shownItems+`.includes("both-gates")`)
+	b.check("the URL has only the domains", `location.href === `+quoted(b.site.url(checklistPage+"?domain=lock&domain=pier")))
+	eval[bool](b, `document.getElementById("A-findings").scrollIntoView(), true`)
+	b.await(`document.querySelector(".filter .field").getBoundingClientRect().bottom < 0 && ` + inWindow(".progress"))
+
+	const lock = "https://example.org/domains/lock/"
+	want := "I checked this change against 3 principles (Lock, Pier), and have 2 findings.\n\n" +
+		"1. **One Gate at a Time** ([lock P1](" + lock + "p1.html)): Close one gate before you open the other.\n\n" +
+		"   Found: Both gates open ([`both-gates`](" + lock + "p1.html#v-both-gates))\n\n" +
+		"   See gate.go:12.\n   Add a guard.\n\n" +
+		"2. **Lines are Doubled** ([pier P1](https://example.org/domains/pier/p1.html)): Tie each boat with two ropes.\n\n" +
+		"Other notes:\n\n" +
+		"- **Levels are Equal** ([lock P2](" + lock + "p2.html)): Wait for the water.\n\n" +
+		"  Well done."
+	if got := b.copied(`document.querySelector(".progress .copy-findings")`); got != want {
+		t.Errorf("copied\n%s\nwant\n%s", got, want)
+	}
+
+	b.filter("retries")
+	b.await(shownItems + ` === "lock P3"`)
+}
+
+func TestChecklistOffersTheLastReview(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
-	b := open(t, host(t, odd(t)), wide)
-	expect := func(checked, message string) {
+	b := open(t, host(t, harborSite(t)), wide)
+	const note = `[data-id="pier P1"] textarea`
+	expect := func(progress, text, message string) {
 		t.Helper()
-		b.await(`document.querySelector(".filter output") && ` + counter + ` === "` + checked + ` of 3 checked" && ` +
-			`document.querySelectorAll(".check :checked").length === ` + checked + ` && ` +
-			notice + `.startsWith(` + quoted(message) + `)`)
+		b.await(counter + ` === ` + quoted(progress) + ` && ` + notice + `.startsWith(` + quoted(message) + `) && ` +
+			`(document.querySelector(` + quoted(note) + `)?.value ?? "") === ` + quoted(text))
 	}
-	b.visit(checklistPage + "?domain=tide")
+	b.visit(checklistPage + "?domain=pier")
 	b.check("a first visit has no notice", notice+` === ""`)
-	b.focusByTab(`[data-id="tide P2"] input`)
-	b.press(" ")
-	expect("1", "")
-	eval[bool](b, `location.reload(), true`)
-	expect("1", "Restored 1 check mark from")
-
+	b.click(`[data-id="pier P1"] [value=breached]`)
+	b.activate(note, "Frayed.")
 	b.visit("index.html")
-	b.visit(checklistPage + "?domain=tide")
-	expect("0", "Your last review has 1 check mark from")
-	b.click(".earlier button")
-	expect("1", "Restored")
-	b.click(".reset")
-	expect("0", "Cleared 1 check mark")
-	b.click(".earlier button")
-	expect("1", "Restored")
+	b.visit(checklistPage + "?domain=pier")
+	expect("1 of 1 marked, 1 finding", "Frayed.", "This review has 1 mark from")
+
+	eval[bool](b, `sessionStorage.clear(), true`) // as in a new tab
+	b.visit(checklistPage + "?domain=lock")
+	expect("0 of 3 marked", "", "Your last review has 1 mark from")
+	b.click(`[data-id="lock P2"] [value=fine]`, ".restore")
+	expect("2 of 4 marked, 1 finding", "Frayed.", "Restored 1 mark")
+
+	b.click(".review-result .reset")
+	expect("0 of 4 marked", "", "Cleared 2 marks")
+	b.reload()
+	b.click(".restore")
+	expect("2 of 4 marked, 1 finding", "Frayed.", "Restored 2 marks")
+}
+
+func TestChecklistKeepsWhatIntroducesARule(t *testing.T) {
+	t.Parallel()
+	const text = "# Port\n\n## Pitfalls to Avoid\n\nNever do this:\n\n- Sailing in fog.\n\n## Habits\n\n- Tie up.\n"
+	cfg := config.Default()
+	cfg.Principles = []config.Selector{{Files: []string{"review/port.md"}, Each: "item"}}
+	fsys := corpustest.FS(map[string]string{"review/port.md": text})
+	port, err := buildWith(fsys, cfg, everything)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := open(t, host(t, port), wide)
+	b.visit(checklistPage)
+	b.filter("fog")
+	const shown = `document.querySelector(".checks").innerText.replace(/\s+/g, " ")`
+	b.await(shown + `.includes("Pitfalls to Avoid Never do this: Sailing in fog") && !` + shown + `.includes("Habits")`)
+	const want = "Pitfalls to Avoid › Never do this: **Sailing in fog"
+	for _, button := range []string{".check [data-copy]", ".copy-findings"} {
+		if got := b.copied(`document.querySelector("` + button + `")`); !strings.Contains(got, want) {
+			t.Errorf("%s copied %q, which lacks %q", button, got, want)
+		}
+	}
 }
 
 const locks = `-- domains/lock/first-principles.md --
@@ -106,7 +237,7 @@ func TestChecklistCopiesComments(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	const (
-		row  = "domains/lock/first-principles.html#v-both-gates"
+		row  = "domains/lock/p1.html#v-both-gates"
 		rule = "domains/lock/p1.html"
 		file = "https://example.org/team/rules/blob/HEAD/domains/lock/first-principles.md?plain=1"
 	)
@@ -139,7 +270,7 @@ func TestChecklistCopiesComments(t *testing.T) {
 			principle := "This breaks **One Gate at a Time** ([lock P1](" + test.rule + "): " +
 				"Open a gate only after these steps:\n- call `@keeper` about \\<the> \\*level\\*\n- run `drain --all`"
 			violation := "\\> 1 gate open (the canal drains) ([`both-gates`](" + test.row + ")\n\n" + principle
-			for list, want := range map[string]string{".check-head": principle, ".breaks": violation} {
+			for list, want := range map[string]string{".check-tools": principle, ".breaks": violation} {
 				got := b.copied(`document.querySelector("` + list + ` [data-copy]")`)
 				if got = strings.ReplaceAll(got, folder, "DISK/"); got != want {
 					t.Errorf("copied\n%s\nwant\n%s", got, want)

@@ -59,7 +59,7 @@ func (b *tab) focusByTab(selector string) {
 		const to = document.querySelector(`+quoted(selector)+`);
 		if (!to) return false;
 		to.scrollIntoView({ block: "center" });
-		const all = [...document.querySelectorAll("a[href], button, input, summary, [tabindex]")]
+		const all = [...document.querySelectorAll("a[href], button, input, textarea, summary, [tabindex]")]
 			.filter((e) => e.tabIndex >= 0 && !e.disabled && e.checkVisibility());
 		const before = all[all.indexOf(to) - 1];
 		if (before) before.focus({ preventScroll: true });

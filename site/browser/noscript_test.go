@@ -16,6 +16,7 @@ import (
 // whether JavaScript is enabled.
 const shown = `(() => {
 	document.querySelectorAll("main details").forEach((d) => { d.open = true; });
+	if (!document.querySelector(".picker :checked")) document.querySelector(".choose-all")?.click();
 	document.querySelectorAll(".unfold:not(:checked)").forEach((e) => e.click());
 	document.querySelectorAll("main :is(.js-only, .no-js, .none, .searchform, .try)").forEach((e) => { e.style.display = "none"; });
 	return document.querySelector("main").innerText;

@@ -13,28 +13,55 @@ import (
 	"atelier/site/routes"
 )
 
-// reviewPage shows the review checklist. assets/checklist.js makes the comments to copy from its markup.
+// reviewPage shows the review checklist. assets/comments.js makes the comments to copy from its markup.
 type reviewPage struct {
 	*frame
-	Domains       []group[check]
+	Domains []reviewDomain
+	// Choice has the domains by collection, and Questions choose some of them. Both are empty for one domain.
+	Choice        groups[reviewDomain]
+	Questions     []row
 	HasViolations bool
-	// Repository is the web URL of the corpus's folder, or "".
-	Repository string
+}
+
+type reviewDomain struct {
+	ID, Title  string
+	Principles int
+	Parts      []checkPart
+}
+
+// A checkPart has the checks under one heading, which may be "".
+type checkPart struct {
+	Heading string
+	Groups  []checkGroup
+}
+
+// A checkGroup has the checks that one sentence introduces, which may be "".
+type checkGroup struct {
+	Introduction template.HTML
+	Checks       []check
 }
 
 // A check is a principle with its violations. Without a citation, it has the violations that breach no principle.
 type check struct {
-	Title, Citation, URL string
-	// Source is the file and the line: "domains/api/first-principles.md:12".
-	Source             string
-	Lead, Continuation template.HTML
-	Waivers            []review.Waiver
-	Violations         []checkViolation
+	Citation, URL             string
+	Source                    checkSource
+	Title, Lead, Continuation template.HTML
+	Waivers                   []review.Waiver
+	Violations                []checkViolation
 }
 
 type checkViolation struct {
-	ID, Source string
-	Text       template.HTML
+	ID     string
+	Source checkSource
+	Text   template.HTML
+}
+
+// A checkSource is what a comment cites if the site has no public URL.
+type checkSource struct {
+	// Place is the file and the line: "domains/api/first-principles.md:12".
+	Place string
+	// URL is that line in the repository, or "".
+	URL string
 }
 
 func (s *builder) reviewPage() view {
@@ -57,50 +84,83 @@ func (s *builder) domainReviewPage(page string, d *corpus.Domain) view {
 func (s *builder) reviewOf(page string, domains []*review.Domain) view {
 	v := &reviewPage{frame: s.gatheredFrame(page, "review", "Review a change", inReview)}
 	v.Description = "The principles to check a change against, and the violations to look for."
-	v.Scripts = []string{"checklist.js"}
+	v.Styles = []string{"checklist.css"}
+	v.Scripts = []string{"words.js", "comments.js", "checklist.js"}
 	v.Twin = routes.Relative(page, routes.MarkdownURL(s.index.Checklists), "")
-	v.Repository = s.repositoryURL("blob", "")
 	for _, d := range domains {
-		section := group[check]{ID: routes.DomainSlug(s.Corpus, d.Domain), Title: catalog.DomainTitle(d.Domain)}
-		for _, p := range d.Principles {
-			section.Entries = append(section.Entries, s.principleCheck(v, p))
-		}
-		if len(d.Other.Violations) > 0 {
-			section.Entries = append(section.Entries, s.newCheck(v, "Other mistakes", d.Other))
+		section := reviewDomain{
+			ID:         routes.DomainSlug(s.Corpus, d.Domain),
+			Title:      catalog.DomainTitle(d.Domain),
+			Principles: len(d.Principles),
+			Parts:      s.checkParts(v, d),
 		}
 		v.Domains = append(v.Domains, section)
+		if len(domains) > 1 {
+			collection := collectionTitle(d.Collection)
+			v.Choice.add(collection, collection, section)
+		}
+	}
+	if v.Choice != nil {
+		sortEntries(v.Choice, func(d reviewDomain) string { return d.Title })
+		v.Questions = s.homeQuestions(page)
 	}
 	return v
 }
 
+// checkParts returns the checks of a domain, under the headings and the sentences that introduce them.
+func (s *builder) checkParts(v *reviewPage, d *review.Domain) []checkPart {
+	var parts []checkPart
+	for _, g := range d.Groups() {
+		if parts == nil || g.Heading != "" {
+			parts = append(parts, checkPart{Heading: g.Heading})
+		}
+		group := checkGroup{Introduction: textWithCode(g.Introduction.Text, g.Introduction.Code)}
+		for _, p := range g.Principles {
+			group.Checks = append(group.Checks, s.principleCheck(v, p))
+		}
+		last := &parts[len(parts)-1]
+		last.Groups = append(last.Groups, group)
+	}
+	if len(d.Other.Violations) > 0 {
+		other := checkGroup{Checks: []check{s.newCheck(v, "Other mistakes", d.Other)}}
+		parts = append(parts, checkPart{Groups: []checkGroup{other}})
+	}
+	return parts
+}
+
 func (s *builder) principleCheck(v *reviewPage, p *review.Principle) check {
 	d := p.Document
-	out := s.newCheck(v, catalog.Brief(p.Title), p.Mistakes)
+	out := s.newCheck(v, textWithCode(p.Title, p.TitleCode), p.Mistakes)
 	out.Citation = p.Citation
 	out.URL = routes.Relative(v.url, routes.PrinciplePage(p.Principle), "")
-	out.Source = sourceLine(d, p.TitleSpan.Start)
-	out.Lead = withCode(p.Lead.Text, p.Lead.Code, parse.Range{End: len(p.Lead.Text)}, markup.Text)
+	out.Source = s.checkSource(d, p.TitleSpan.Start)
+	out.Lead = textWithCode(p.Lead.Text, p.Lead.Code)
 	if p.Lead.Continuation.Len() > 0 {
 		out.Continuation = v.hold(s.part(d, p.Lead.Continuation, v.url))
 	}
 	return out
 }
 
-func (s *builder) newCheck(v *reviewPage, title string, mistakes review.Mistakes) check {
+func (s *builder) newCheck(v *reviewPage, title template.HTML, mistakes review.Mistakes) check {
 	out := check{Title: title, Waivers: mistakes.Waivers}
 	for _, violation := range mistakes.Violations {
 		v.HasViolations = true
 		out.Violations = append(out.Violations, checkViolation{
 			ID:     violation.ID,
-			Source: sourceLine(violation.Document, violation.Start),
+			Source: s.checkSource(violation.Document, violation.Start),
 			Text:   s.linkedViolation(&violation.Row, v.url),
 		})
 	}
 	return out
 }
 
-func sourceLine(d *corpus.Document, offset int) string {
-	return fmt.Sprintf("%s:%d", d.Path, d.File.Line(offset))
+func (s *builder) checkSource(d *corpus.Document, offset int) checkSource {
+	line := d.File.Line(offset)
+	out := checkSource{Place: fmt.Sprintf("%s:%d", d.Path, line)}
+	if file := s.repositoryURL("blob", d.Path); file != "" && s.URL == "" {
+		out.URL = fmt.Sprintf("%s?plain=1#L%d", file, line)
+	}
+	return out
 }
 
 // linkedViolation renders a violation as a link to its place. The closing remark follows the link, because it can
@@ -114,6 +174,11 @@ func (s *plan) linkedViolation(r *review.Row, page string) template.HTML {
 	w.End("a")
 	w.Append(withCode(r.Text, r.Code, remark, withStandardLinks))
 	return w.HTML()
+}
+
+// textWithCode renders a whole plain text with its code spans.
+func textWithCode(text string, code []parse.Range) template.HTML {
+	return withCode(text, code, parse.Range{End: len(text)}, markup.Text)
 }
 
 // withCode renders a part of a plain text with its code spans. prose renders the text between them.

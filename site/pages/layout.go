@@ -109,7 +109,8 @@ type frame struct {
 	url string
 	*shell
 	Canonical, Policy string
-	Scripts           []string
+	// Styles and Scripts are the assets that only this page needs.
+	Styles, Scripts []string
 	// NoIndex asks search engines to leave the page out.
 	NoIndex bool
 

@@ -33,11 +33,14 @@ const (
 const (
 	assetsFolder = "assets/"
 	SearchScript = assetsFolder + "search.js"
+	WordsScript  = assetsFolder + "words.js"
 	SearchShards = assetsFolder + "search/"
 )
 
 var siteAssets = []string{
+	assetsFolder + "checklist.css",
 	assetsFolder + "checklist.js",
+	assetsFolder + "comments.js",
 	assetsFolder + "geist-latin.woff2",
 	assetsFolder + "geist-license.txt",
 	assetsFolder + "icon.svg",
@@ -51,6 +54,7 @@ var siteAssets = []string{
 	assetsFolder + "source-serif-license.txt",
 	assetsFolder + "style.css",
 	SearchScript,
+	WordsScript,
 }
 
 // readmePage is the page of a README that isn't the index of its folder.

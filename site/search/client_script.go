@@ -17,6 +17,12 @@ var clientFiles embed.FS
 // assets/search/NAME.js. Don't modify the result, because all calls share it.
 func Client() ([]byte, error) { return bundleOnce() }
 
+// WordsScript returns the script that splits a text into words and stems. The filter of the checklist uses it.
+func WordsScript() []byte {
+	content, _ := clientFiles.ReadFile("client/words.js") // embedded, so it can't fail
+	return content
+}
+
 var bundleOnce = sync.OnceValues(bundle)
 
 // bundle joins the files of the client in one function scope. Each file can use the names of earlier files.

@@ -1,4 +1,5 @@
-// Words, parts, and stems. token.go splits and folds words by the same rules.
+// Words, parts, and stems. token.go splits and folds words by the same rules. The checklist page also loads this
+// file, for its filter.
 
 const wordPattern = /[\p{L}\p{N}](?:[\p{L}\p{M}\p{N}]|[-_.:\/][\p{L}\p{N}])*/gu;
 const plainLetters = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i", ς: "σ" };

@@ -1,5 +1,5 @@
-// The checklist page: choose domains, filter, check off principles, and copy review comments. Without this script,
-// the page shows the whole list.
+// The checklist page: choose domains, filter, mark principles, and copy the findings. Without this script, the page
+// shows the whole list. It needs words.js and comments.js.
 (() => {
   "use strict";
   const $ = (selector, from = document) => from.querySelector(selector);
@@ -10,244 +10,409 @@
   const picks = all(".picker input");
   const field = $(".filter [type=search]");
   const unfold = $(".unfold");
+  const notice = $(".earlier");
 
-  // The texts are read once, so that filtering stays fast with thousands of violations.
-  const searchText = (...parts) => parts.join(" ").toLowerCase();
-  const checks = all(".check").map((element) => {
-    const id = element.dataset.id;
-    const section = element.closest(".checks");
-    const names = searchText($("h2", section).textContent, id);
-    const summary = all(":scope > :is(p, .text), .check-head b", element).map((part) => part.textContent);
-    const violations = all(":scope > .breaks > li", element).map((row) => {
-      return { row, text: searchText(names, row.dataset.id, row.firstChild.textContent) };
-    });
-    const text = searchText(names, ...summary);
-    const box = $(".check-head input", element);
-    return { element, id, section, text, violations, box, folder: $(".folder", element) };
+  // The page is read once, so that filtering stays fast with thousands of violations.
+  const sections = all(".checks").map((element) => {
+    const domain = element.dataset.domain;
+    const title = $("h2", element).textContent;
+    const link = all(".outline li").find((item) => item.dataset.domain === domain);
+    return { element, domain, title, link, checks: [] };
   });
-  const principles = checks.filter((check) => check.id);
+  for (const section of sections) section.checks = all(".check", section.element).map((e) => readCheck(e, section));
+  const checks = sections.flatMap((section) => section.checks);
+  const checkOf = new Map(checks.map((check) => [check.element, check]));
 
-  // Choosing and filtering ---------------------------------------------------
+  // A check is a principle, or the other mistakes of a domain. The reviewer sets its mark, its note, and the
+  // violations that were found.
+  function readCheck(element, section) {
+    const id = element.dataset.id;
+    const names = `${section.title} ${id ?? ""}`;
+    const summary = [...comments.context(element), ...all(":scope > :is(p, .text)", element)];
+    const violations = all(":scope > .breaks > li", element).map((row) => {
+      const text = `${names} ${row.dataset.id} ${row.firstChild.textContent}`;
+      return { row, id: row.dataset.id, text, box: addCheckbox(row) };
+    });
+    return {
+      element,
+      section,
+      violations,
+      isPrinciple: Boolean(id),
+      key: id ?? `${section.domain}/other`,
+      text: `${names} ${summary.map((part) => part.textContent).join(" ")}`,
+      folder: $(".folder", element),
+      mark: "",
+      note: "",
+      found: [],
+      unfolded: false,
+    };
+  }
+
+  function addCheckbox(row) {
+    const box = document.createElement("input");
+    box.type = "checkbox";
+    box.ariaLabel = `Found: ${row.firstChild.textContent}`;
+    const label = document.createElement("label");
+    label.className = "found js-only";
+    label.append(box);
+    row.firstChild.after(label);
+    return box;
+  }
+
+  // Choosing -----------------------------------------------------------------
 
   const chosenDomains = () => picks.filter((pick) => pick.checked).map((pick) => pick.value);
-  const filterWords = () => field.value.toLowerCase().split(/\s+/).filter(Boolean);
-  const isChosen = (check, domains) => !domains.length || domains.includes(check.section.dataset.domain);
+  const principlesOf = (list) => list.flatMap((section) => section.checks).filter((check) => check.isPrinciple);
+
+  // Without a choice, the screen hides the list, but a printout has all of it.
+  function chosenSections() {
+    const domains = chosenDomains();
+    return sections.filter((section) => !domains.length || domains.includes(section.domain));
+  }
+
+  function pick(domains) {
+    for (const box of picks) box.checked = domains.includes(box.value);
+  }
+
+  // The URL has the choice, so that it can be shared. It never has marks or notes.
+  function choose() {
+    const url = new URL(location.href);
+    url.search = new URLSearchParams(chosenDomains().map((domain) => ["domain", domain]));
+    url.hash = "";
+    history.replaceState(null, "", url);
+    filter();
+  }
+
+  function showChoice() {
+    const hasChosen = chosenDomains().length > 0;
+    const chosen = hasChosen ? chosenSections() : [];
+    const names = chosen.map((section) => section.title).join(", ");
+    const total = count(principlesOf(chosen).length, "principle");
+    main.parentElement.classList.toggle("chosen", hasChosen);
+    $("summary span", picker).textContent = hasChosen ? names : "Which does the change touch?";
+    $(".begin").textContent = hasChosen ? `Review ${total}` : "Start the review";
+    $(".begin").disabled = !hasChosen;
+    $(".choose-all").textContent = hasChosen ? "Clear the choice" : "Choose all";
+  }
+
+  function closePicker() {
+    picker.open = false;
+    $("summary", picker).focus(); // the button is gone
+  }
+
+  // Filtering ----------------------------------------------------------------
+
+  const stemsOf = (text) => wordsOf(text).flatMap(partsOf).map(rootOf);
+
+  function filterTerms() {
+    const words = field.value.split(/\s+/).filter(Boolean);
+    return words.map((word) => ({ letters: fold(word), stems: stemsOf(word) }));
+  }
+
+  // A term matches its letters anywhere, because it may be unfinished. It also matches other forms of its word.
+  function contains(entry, term) {
+    entry.letters ??= fold(entry.text);
+    if (entry.letters.includes(term.letters)) return true;
+    entry.stems ??= new Set(stemsOf(entry.text));
+    return term.stems.length > 0 && term.stems.every((stem) => entry.stems.has(stem));
+  }
 
   // The first letter of a word matches nearly everything, and the layout of all violations would delay the second.
   const maxUnfolded = 40;
 
   // A principle that matches keeps all its violations. Otherwise, it appears with those that match.
   function filter() {
-    const domains = chosenDomains();
-    const words = filterWords();
-    const matches = (entry) => words.every((word) => entry.text.includes(word));
-    for (const check of checks) {
+    const chosen = chosenSections();
+    const terms = filterTerms();
+    const matches = (entry) => terms.every((term) => contains(entry, term));
+    const candidates = chosen.flatMap((section) => section.checks);
+    for (const check of candidates) {
       const matchesItself = matches(check);
-      const shown = matchesItself ? check.violations : check.violations.filter(matches);
-      check.element.hidden = !isChosen(check, domains) || !(matchesItself || shown.length);
-      for (const violation of check.violations) violation.row.hidden = !shown.includes(violation);
-      if (!check.folder) continue;
-      const total = count(check.violations.length, "violation");
-      check.folder.textContent = shown.length < check.violations.length ? `${shown.length} of ${total}` : total;
+      for (const violation of check.violations) violation.row.hidden = !matchesItself && !matches(violation);
+      const shown = check.violations.filter((violation) => !violation.row.hidden).length;
+      check.element.hidden = !matchesItself && !shown;
+      if (check.folder) check.folder.textContent = folderLabel(check, shown);
     }
-    const hits = checks.filter((check) => words.length && !check.element.hidden && check.violations.some(matches));
+    const hits = terms.length ? candidates.filter((check) => check.violations.some(matches)) : [];
     const unfolded = hits.length <= maxUnfolded ? hits : [];
-    for (const check of checks) check.folder?.setAttribute("aria-expanded", unfold.checked || unfolded.includes(check));
-    for (const section of all(".checks")) section.hidden = !$(".check:not([hidden])", section);
-    $(".none").hidden = !words.length || checks.some((check) => !check.element.hidden);
-    if (picker) {
-      $("summary span", picker).textContent = domains.length ? `${domains.length} of ${picks.length}` : "all";
-      $("button", picker).hidden = !domains.length;
+    for (const check of candidates) {
+      const isOpen = unfold?.checked || check.unfolded || unfolded.includes(check);
+      check.folder?.setAttribute("aria-expanded", isOpen);
     }
+    for (const part of all(".check-part, .check-group")) part.hidden = !$(".check:not([hidden])", part);
+    for (const section of sections) {
+      const isEmpty = section.checks.every((check) => check.element.hidden);
+      section.element.hidden = !chosen.includes(section) || isEmpty;
+      if (section.link) section.link.hidden = !chosen.includes(section);
+    }
+    $(".none").hidden = candidates.some((check) => !check.element.hidden);
+    if (picker) showChoice();
     showProgress();
   }
 
-  // The URL has the choice, so that it can be shared and doesn't outlast the review.
-  function choose() {
-    const url = new URL(location.href);
-    url.search = new URLSearchParams(chosenDomains().map((domain) => ["domain", domain]));
-    url.hash = "";
-    history.replaceState(history.state, "", url);
-    refilter();
+  function folderLabel(check, shown) {
+    const n = check.violations.length;
+    const total = check.isPrinciple ? `${count(n, "way")} to break it` : `${count(n, "mistake")} to look for`;
+    return shown < n ? `${shown} of ${total}` : total;
   }
 
-  // A list that got shorter could end above the window.
-  function refilter() {
-    filter();
-    if ($(".checklist").getBoundingClientRect().top < 0) $(".checklist").scrollIntoView();
+  // Marks and notes ----------------------------------------------------------
+
+  const hasNote = (check) => check.note.trim() !== "";
+  const isFinding = (check) => check.mark === "breached" || check.found.length > 0;
+  const isTouched = (check) => check.mark !== "" || isFinding(check) || hasNote(check);
+
+  function setMark(check, mark) {
+    check.mark = mark;
+    if (mark !== "breached") check.found = [];
   }
 
-  // Check marks --------------------------------------------------------------
-
-  // The browser keeps the marks of the last review as { time, ids }. They may be about another change, so a new
-  // visit starts empty and offers them. After a reload or the Back button, they return with a notice.
-  const storageKey = `atelier-review ${location.pathname}`;
-  const notice = $(".earlier");
-  let checked = new Set();
-  let earlier = load();
-
-  function load() {
-    try {
-      const { time, ids } = JSON.parse(localStorage.getItem(storageKey));
-      return { time, ids: ids.filter((id) => principles.some((check) => check.id === id)) };
-    } catch {
-      return { ids: [] }; // nothing is stored, or the browser forbids it
-    }
+  function setFound(check, id, isFound) {
+    check.found = check.found.filter((other) => other !== id);
+    if (!isFound) return;
+    check.found.push(id);
+    if (check.isPrinciple) check.mark = "breached";
   }
 
-  function setChecked(ids, time = Date.now()) {
-    checked = new Set(ids);
-    history.replaceState({ reviewed: time }, "");
-    try {
-      localStorage.setItem(storageKey, JSON.stringify({ time, ids: [...checked] }));
-    } catch {
-      /* the marks last as long as the page */
-    }
-    showProgress();
+  function noteField(check) {
+    if (check.noteField) return check.noteField;
+    check.noteField = document.createElement("textarea");
+    check.noteField.ariaLabel = `Note on ${$(".check-head b", check.element).textContent}`;
+    check.noteField.placeholder = "Your note: where it is, and what to do";
+    check.element.append(check.noteField);
+    return check.noteField;
+  }
+
+  function showNote(check, isShown) {
+    $(".add-note", check.element).hidden = isShown;
+    if (!isShown && !check.noteField) return;
+    noteField(check).hidden = !isShown;
+    noteField(check).value = check.note;
+  }
+
+  function showCheck(check) {
+    check.element.dataset.mark = isFinding(check) ? "breached" : check.mark;
+    for (const button of all(".marks button", check.element)) button.ariaPressed = button.value === check.mark;
+    for (const violation of check.violations) violation.box.checked = check.found.includes(violation.id);
+    showNote(check, isFinding(check) || hasNote(check));
   }
 
   function showProgress() {
-    const domains = chosenDomains();
-    const chosen = principles.filter((check) => isChosen(check, domains));
-    const done = chosen.filter((check) => checked.has(check.id));
-    const shown = chosen.filter((check) => !check.element.hidden);
-    const prefix = filterWords().length ? `${shown.length} shown, ` : "";
-    $(".filter output").textContent = `${prefix}${done.length} of ${chosen.length} checked`;
-    for (const check of principles) check.box.checked = checked.has(check.id);
+    const principles = principlesOf(chosenSections());
+    const marked = principles.filter((check) => check.mark);
+    const shown = principles.filter((check) => !check.element.hidden);
+    const findings = checks.filter(isFinding);
+    const parts = [`${marked.length} of ${principles.length} marked`];
+    if (filterTerms().length) parts.unshift(`${shown.length} shown`);
+    if (findings.length) parts.push(count(findings.length, "finding"));
+    $(".progress output").textContent = parts.join(", ");
+    $(".progress progress").max = principles.length || 1;
+    $(".progress progress").value = marked.length;
+    for (const section of sections.filter((section) => section.link)) {
+      const own = principlesOf([section]);
+      const done = own.filter((check) => check.mark);
+      $("span", section.link).textContent = `${done.length}/${own.length}`;
+    }
+    if (picker) $(".to-findings span").textContent = findings.length;
+    showComment();
   }
 
-  function tell(verb, { canRestore }) {
-    const time = new Date(earlier.time).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });
-    $("span", notice).textContent = `${verb} ${count(earlier.ids.length, "check mark")} from ${time}.`;
-    $("button", notice).hidden = !canRestore;
-    notice.hidden = !earlier.ids.length;
+  // The comment also has the marks in domains that are no longer chosen, so that no note is lost.
+  function showComment() {
+    const touched = checks.filter(isTouched);
+    const entry = (check) => {
+      const found = check.violations.filter((violation) => check.found.includes(violation.id));
+      return { element: check.element, rows: found.map((violation) => violation.row), note: check.note };
+    };
+    const comment = comments.forReview({
+      domains: [...new Set(touched.map((check) => check.section.title))],
+      marked: touched.filter((check) => check.mark).length,
+      findings: touched.filter(isFinding).map(entry),
+      remarks: touched.filter((check) => hasNote(check) && !isFinding(check)).map(entry),
+    });
+    $(".review-result pre").textContent = comment;
+    $(".review-result pre").hidden = !touched.length;
+    $(".review-result .empty").hidden = touched.length > 0;
+    $(".review-result .reset").disabled = !touched.length;
+    for (const button of all(".copy-findings")) {
+      button.value = comment; // site.js copies it
+      button.disabled = !touched.length;
+    }
+  }
+
+  // Storage ------------------------------------------------------------------
+
+  // Each tab has its own review, in sessionStorage. localStorage has the last review of any tab. That one may be
+  // about another change, so a new tab starts empty and offers it.
+  const storageKey = `atelier-review ${location.pathname}`;
+  let offered = null;
+
+  // read returns a review as { time, entries }, or null.
+  function read(storage) {
+    try {
+      const review = JSON.parse(window[storage].getItem(storageKey));
+      const known = new Set(checks.map((check) => check.key));
+      return { time: review.time, entries: review.entries.filter((entry) => known.has(entry.key)) };
+    } catch {
+      return null; // nothing is stored, or the browser forbids it
+    }
+  }
+
+  function write(storage, review) {
+    try {
+      window[storage].setItem(storageKey, JSON.stringify(review));
+    } catch {
+      // The review lasts as long as the page.
+    }
+  }
+
+  function currentReview() {
+    const changed = checks.filter((check) => isTouched(check) || check.unfolded);
+    const entries = changed.map(({ key, mark, note, found, unfolded }) => ({ key, mark, note, found, unfolded }));
+    return { time: Date.now(), entries };
+  }
+
+  function save() {
+    const review = currentReview();
+    write("sessionStorage", review);
+    if (review.entries.some(isTouched)) write("localStorage", review);
+    showProgress();
+  }
+
+  // apply adds the entries of a review to the page. A mark that is already there stays, and notes are joined.
+  function apply(review) {
+    const entries = new Map(review.entries.map((entry) => [entry.key, entry]));
+    for (const check of checks.filter((check) => entries.has(check.key))) {
+      const entry = entries.get(check.key);
+      if (!check.mark && !isFinding(check)) {
+        check.mark = entry.mark;
+        check.found = entry.found;
+      }
+      check.note = [entry.note, check.note].filter(Boolean).join("\n\n");
+      check.unfolded ||= entry.unfolded;
+      showCheck(check);
+    }
+  }
+
+  // tell shows a notice about a review, with the button "restore" or "reset".
+  function tell(start, review, action) {
+    const n = review.entries.filter(isTouched).length;
+    const time = new Date(review.time).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });
+    $("span", notice).textContent = `${start} ${count(n, "mark")} from ${time}.`;
+    for (const button of all("button", notice)) button.hidden = !button.classList.contains(action);
+    notice.hidden = n === 0;
   }
 
   function restore() {
-    setChecked([...checked, ...earlier.ids], earlier.time);
-    tell("Restored", { canRestore: false });
+    apply(offered);
+    const restored = checks.filter(isTouched).map((check) => check.section.domain);
+    pick([...chosenDomains(), ...restored]);
+    if (picker) picker.open = false;
+    choose();
+    save();
+    tell("Restored", offered, "reset");
+    $(".reset", notice).focus();
   }
 
   function startOver() {
-    if (checked.size) earlier = { time: history.state?.reviewed, ids: [...checked] };
-    setChecked([]);
-    tell("Cleared", { canRestore: true });
-  }
-
-  // Comments -----------------------------------------------------------------
-
-  // A site that is opened from disk or in a preview has no address that the author of the change can open.
-  // Its comments link to the published site or to the repository, if one of them is known.
-  const published = $("link[rel=canonical]")?.href;
-  const repository = main.dataset.repository?.replace(/\/$/, "");
-  const isLocal = !published && /^(|localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);
-
-  function absoluteURL(item) {
-    const relative = $("a.source", item).getAttribute("href");
-    if (!isLocal || !repository) return new URL(relative, published || location.href).href;
-    const [, path, line] = item.dataset.source.match(/^(.*):(\d+)$/s);
-    return `${repository}/${path.split("/").map(encodeURIComponent).join("/")}?plain=1#L${line}`;
-  }
-
-  // fence returns more backticks than a text has in a row.
-  function fence(text, shortest) {
-    let marks = shortest;
-    while (text.includes(marks)) marks += "`";
-    return marks;
-  }
-
-  function codeSpan(text) {
-    const marks = fence(text, "`");
-    return text.includes("`") ? `${marks} ${text} ${marks}` : marks + text + marks;
-  }
-
-  // Mentions and issue numbers become code, so that a comment doesn't notify anyone.
-  const escape = (text) =>
-    text
-      .replace(/\s+/g, " ")
-      .replace(/[\\`*[\]<~$]|&(?=#?\w+;)|\b_|_\b/g, "\\$&")
-      .replace(/(?<![\w&])(@[\w/-]+|#\d+)/g, (name) => codeSpan(name.replaceAll("\\", "")));
-
-  // escapeStart keeps a text such as "> 5 retries" from becoming a quote, a heading, or a list.
-  const escapeStart = (text) => text.replace(/^[#>+-]/, "\\$&").replace(/^(\d+)([.)] )/, "$1\\$2");
-
-  // markdown converts the text, the lists, and the code of an element.
-  function markdown(node) {
-    if (node.nodeType === Node.TEXT_NODE) return escape(node.data);
-    if (node.matches("code")) return codeSpan(node.textContent);
-    if (node.matches("figure.code")) {
-      const code = $("pre", node).textContent.trimEnd();
-      const marks = fence(code, "```");
-      return `\n${marks}\n${code}\n${marks}\n`;
+    offered = currentReview();
+    for (const check of checks) {
+      setMark(check, "");
+      check.note = "";
+      check.unfolded = false;
+      showCheck(check);
     }
-    const text = [...node.childNodes]
-      .map(markdown)
-      .join("")
-      .replace(/ +(?=\n- )/g, "");
-    return node.matches("li") ? `\n- ${text.trim().replaceAll("\n", "\n  ")}` : text;
+    filter();
+    save();
+    tell("Cleared", offered, "restore");
+    $(".restore").focus();
   }
 
-  function citation(item, label) {
-    const url = absoluteURL(item).replaceAll("(", "%28").replaceAll(")", "%29");
-    const place = isLocal && !repository ? `, ${codeSpan(item.dataset.source)}` : "";
-    return `([${label}](${url})${place})`;
+  // Events -------------------------------------------------------------------
+
+  function onCheckButton(check, button) {
+    if (button.matches(".add-note")) {
+      showNote(check, true);
+      noteField(check).focus();
+      return;
+    }
+    if (button.matches(".folder")) {
+      check.unfolded = button.ariaExpanded === "false";
+      button.ariaExpanded = check.unfolded;
+      save();
+      return;
+    }
+    if (button.matches("[data-copy]")) {
+      // The comment says that the change breaks the principle, so it is also a mark.
+      const item = button.closest("[data-id]");
+      button.value = comments.forItem(item); // site.js copies it
+      if (item === check.element) setMark(check, "breached");
+      else setFound(check, item.dataset.id, true);
+    } else {
+      setMark(check, button.value === check.mark ? "" : button.value);
+    }
+    showCheck(check);
+    save();
   }
 
-  // rule returns a principle with its lead, in the shape that it has in every checklist.
-  function rule(check) {
-    const title = `**${markdown($(".check-head b", check))}** ${citation(check, escape(check.dataset.id))}`;
-    const lead = all(":scope > :is(.check-lead, .text)", check).map((part) => markdown(part).trim());
-    return lead.length ? `${title}: ${lead.join("\n")}` : title;
+  function onCheckInput(check, input) {
+    if (input === check.noteField) {
+      check.note = input.value;
+    } else {
+      setFound(check, input.closest("li").dataset.id, input.checked);
+      showCheck(check);
+    }
+    save();
   }
 
-  // comment returns the review comment for a principle or a violation, as Markdown.
-  function comment(item) {
-    const check = item.closest(".check");
-    const paragraphs = [];
-    if (item !== check) paragraphs.push(`${markdown(item.firstChild)} ${citation(item, codeSpan(item.dataset.id))}`);
-    if (check.dataset.id) paragraphs.push(`This breaks ${rule(check)}`);
-    return escapeStart(paragraphs.join("\n\n"));
+  main.addEventListener("click", (event) => {
+    const button = event.target.closest(".marks button, .check-tools button, .check > .breaks button");
+    if (button) onCheckButton(checkOf.get(button.closest(".check")), button);
+  });
+  main.addEventListener("input", (event) => {
+    const check = checkOf.get(event.target.closest(".check"));
+    if (check && event.target.matches("textarea, .found input")) onCheckInput(check, event.target);
+  });
+  $(".filter").oninput = () => {
+    filter();
+    // A list that got shorter could end above the window.
+    if ($(".checklist").getBoundingClientRect().top < 0) $(".checklist").scrollIntoView();
+  };
+  $(".restore").onclick = restore;
+  for (const button of all(".reset")) button.onclick = startOver;
+  if (picker) {
+    picker.onchange = choose;
+    $(".begin").onclick = closePicker;
+    $(".choose-all").onclick = () => {
+      pick(chosenDomains().length ? [] : picks.map((box) => box.value));
+      choose();
+    };
   }
 
   // Start --------------------------------------------------------------------
-
-  main.addEventListener("click", (event) => {
-    const button = event.target.closest("button");
-    if (button?.matches(".folder")) button.ariaExpanded = button.ariaExpanded === "false";
-    if (button?.dataset.copy === "value") button.value = comment(button.closest("[data-id]")); // site.js copies it
-  });
-  for (const check of principles) {
-    check.box.onchange = () => setChecked(principles.filter((other) => other.box.checked).map((other) => other.id));
-  }
-  $(".filter").oninput = refilter;
-  $(".reset").onclick = startOver;
-  $("button", notice).onclick = () => {
-    restore();
-    $(".reset").focus(); // the button is gone
-  };
-  if (picker) {
-    picker.open = matchMedia("(width > 60rem)").matches;
-    picker.onchange = choose;
-    $("button", picker).onclick = () => {
-      for (const pick of picks) pick.checked = false;
-      choose();
-      $("summary", picker).focus(); // the button is gone
-    };
-  }
 
   // The site may have been built before an exception expired.
   for (const waiver of all(".waiver[data-until]")) {
     waiver.hidden = new Date(`${waiver.dataset.until}T23:59:59`) < new Date();
   }
-  $(".local").hidden = !isLocal || Boolean(repository);
-  if (earlier.ids.length && earlier.time === history.state?.reviewed) restore();
-  else if (earlier.ids.length) tell("Your last review has", { canRestore: true });
+  $(".local").hidden = !comments.linksAreLocal;
+  for (const check of checks) showCheck(check);
 
-  function show() {
+  const ownReview = read("sessionStorage");
+  if (ownReview) apply(ownReview);
+  offered = read("localStorage");
+  if (checks.some(isTouched)) tell("This review has", ownReview, "reset");
+  else if (offered) tell("Your last review has", offered, "restore");
+
+  function showURL() {
     const asked = new URLSearchParams(location.search).getAll("domain");
-    for (const pick of picks) pick.checked = asked.includes(pick.value);
+    const target = sections.find((section) => location.hash === `#${section.element.id}`);
+    pick([...asked, target?.domain]);
+    if (picker) picker.open = !chosenDomains().length;
     filter();
   }
-  show();
-  addEventListener("pageshow", (event) => event.persisted || show()); // the browser may have filled in the fields
+  showURL();
+  addEventListener("pageshow", (event) => {
+    if (!event.persisted) filter(); // the browser may have filled in the fields
+  });
 })();
