@@ -6,21 +6,49 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/source"
 	"atelier/site/catalog"
+	"atelier/site/nav"
 )
 
-// collectionsSide returns the sidebar that lists the domains, grouped by collection.
+// collectionsSide returns the sidebar that lists the domains and the guides, grouped by collection.
 func (s *builder) collectionsSide(url string) *side {
 	var collections groups[row]
 	for _, d := range s.largestDomains() {
 		title := collectionTitle(d.Collection)
 		collections.add(title, title, row{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d)})
 	}
+	for _, guides := range s.guideTiles(url) {
+		collections.add(guides.ID, guides.Title, guides.Entries...)
+	}
 	if len(collections) == 0 {
 		return &side{Title: inDomains}
 	}
 	sortEntries(collections, func(r row) string { return r.Text })
 	return &side{Title: collections[0].Title, Links: collections[0].Entries, Collections: collections[1:]}
+}
+
+// guideTiles links to the guides that belong to no domain, by collection. A folder of guides is one entry.
+func (s *builder) guideTiles(url string) groups[row] {
+	var collections groups[row]
+	seen := map[string]bool{}
+	for _, d := range s.Corpus.Guides() {
+		collection := s.Corpus.CollectionOf(d)
+		node := s.Navigation().Node(d)
+		name, _, _ := strings.Cut(strings.TrimPrefix(d.Path, collection+"/"), "/")
+		entry := path.Join(collection, source.TrimMarkdownExt(name))
+		if node == nil || seen[entry] || len(seen) == maxDomains {
+			continue
+		}
+		seen[entry] = true
+		tile := s.nodeTile(node, url)
+		if !source.IsMarkdown(name) {
+			tile.Text = nav.NameTitle(name)
+		}
+		title := collectionTitle(collection)
+		collections.add(title, title, tile)
+	}
+	return collections
 }
 
 // collectionTitle returns the heading for the folder of a collection: "Languages" for "languages". An imported
@@ -30,7 +58,7 @@ func collectionTitle(folder string) string {
 	if name == "." {
 		return inDomains
 	}
-	return catalog.UpperFirst(strings.NewReplacer("-", " ", "_", " ").Replace(name))
+	return nav.NameTitle(name)
 }
 
 // sortEntries sorts each group by title, because a reader can't guess the order of the manifest.

@@ -8,14 +8,14 @@ import (
 )
 
 func TestSidebarIsGroupedByCollection(t *testing.T) {
-	archive := ""
+	archive := "-- languages/nim.md --\n# Nim\n\nThis guide applies quay P1.\n"
 	for folder, title := range map[string]string{
 		"domains/a-tide": "Tide", "domains/quay": "Quay", "languages/zig": "Zig", "languages/ada": "Ada",
 	} {
 		archive += "-- " + folder + "/first-principles.md --\n# " + title + "\n\n### P1. Be Kind\n\nAlways.\n"
 	}
 	home := PageOf(t, Build(t, Archive(archive)), "index.html")
-	const want = "Domains Quay Tide Languages Ada Zig"
+	const want = "Domains Quay Tide Languages Ada Nim Zig"
 	for _, list := range []struct{ tag, class string }{{"nav", "side"}, {"dialog", "menu"}} {
 		text := TextOf(Only(t, home, list.tag, "class", list.class))
 		if got := strings.Join(strings.Fields(text), " "); !strings.HasSuffix(got, want) {

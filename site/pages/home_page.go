@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"html/template"
-	"path"
 	"slices"
 	"strings"
 
@@ -15,7 +14,6 @@ import (
 	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markdown"
-	"atelier/site/nav"
 	"atelier/site/routes"
 )
 
@@ -263,29 +261,15 @@ func (s *builder) homeDomains() []homeGroup {
 	return s.withGuides(s.domainGroups(domains, s.largestDomains(), routes.HomePage))
 }
 
-// withGuides adds the guides to the group of their collection. A folder of guides is one entry.
+// withGuides adds the guides to the group of their collection.
 func (s *builder) withGuides(groups []homeGroup) []homeGroup {
-	seen := map[string]bool{}
-	for _, d := range s.Corpus.Guides() {
-		collection := s.Corpus.CollectionOf(d)
-		node := s.Navigation().Node(d)
-		name, _, _ := strings.Cut(strings.TrimPrefix(d.Path, collection+"/"), "/")
-		entry := path.Join(collection, source.TrimMarkdownExt(name))
-		if node == nil || seen[entry] || len(seen) == maxDomains {
-			continue
-		}
-		seen[entry] = true
-		tile := s.nodeTile(node, routes.HomePage)
-		if !source.IsMarkdown(name) {
-			tile.Text = nav.NameTitle(name)
-		}
-		title := nav.NameTitle(path.Base(collection))
-		i := slices.IndexFunc(groups, func(g homeGroup) bool { return g.Title == title })
+	for _, guides := range s.guideTiles(routes.HomePage) {
+		i := slices.IndexFunc(groups, func(g homeGroup) bool { return g.Title == guides.Title })
 		if i < 0 {
 			i = len(groups)
-			groups = append(groups, homeGroup{Title: title})
+			groups = append(groups, homeGroup{Title: guides.Title})
 		}
-		groups[i].Rows = append(groups[i].Rows, tile)
+		groups[i].Rows = append(groups[i].Rows, guides.Entries...)
 	}
 	return groups
 }

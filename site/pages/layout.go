@@ -131,7 +131,7 @@ type side struct {
 	Up    *row
 	Links []row
 	Rules []row
-	// Collections follow the links, each under its own heading.
+	// Collections come last, each under its own heading.
 	Collections groups[row]
 	// Tree has the items of the navigation tree, which replace all other fields but the title.
 	Tree template.HTML
@@ -382,6 +382,7 @@ func (s *builder) addSiteSide(f *frame) {
 		s.navigate(f, nil, f.url)
 	case s.onlyDomain() != nil:
 		f.Side = s.domainSide(s.onlyDomain(), f.url, true)
+		f.Side.Collections = s.guideTiles(f.url)
 	default:
 		f.Side = s.collectionsSide(f.url)
 	}
