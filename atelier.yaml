@@ -3,9 +3,6 @@ pages: [PERSONAS.md, docs/**/*.md]
 severity:
   trace/missing-sentence: error
 ignores:
-  - rule: manifest/unlisted-document
-    paths: docs/**
-    reason: the manifest lists the principles, not the manual
   - rule: link/dangling
     paths: docs/**
     reason: examples name files that the reader creates; TestDocsLinks checks the real links

@@ -36,13 +36,14 @@ func withoutHidden(c *corpus.Corpus, showDrafts bool) *corpus.Corpus {
 
 // listEntries returns the edits that delete some documents from the manifest and from each SUMMARY.md.
 func listEntries(c *corpus.Corpus, matches func(*corpus.Document) bool) (edits []diag.Edit) {
-	for _, d := range c.Local().Documents {
-		if d.Row != nil && matches(d) {
-			manifest := c.Manifest.Document.File
-			line := manifest.LineSpan(manifest.Line(d.Row.Span.Start))
-			line.End = min(line.End+1, len(manifest.Text))
-			edits = append(edits, diag.Edit{File: manifest, Span: line})
+	if c.Manifest != nil {
+		for _, row := range c.Manifest.Names {
+			if d := c.Document(row.Path); d != nil && matches(d) {
+				edits = append(edits, withoutName(c.Manifest.Document.File, row))
+			}
 		}
+	}
+	for _, d := range c.Local().Documents {
 		if path.Base(d.Path) != "SUMMARY.md" {
 			continue
 		}
@@ -54,4 +55,17 @@ func listEntries(c *corpus.Corpus, matches func(*corpus.Document) bool) (edits [
 		}
 	}
 	return edits
+}
+
+// withoutName returns the edit that takes a document out of the manifest. A row that is about another one stays.
+func withoutName(manifest *source.File, row *corpus.ManifestRow) diag.Edit {
+	switch {
+	case row.IsSubject:
+		lines := manifest.LineSpan(manifest.Line(row.Span.Start))
+		lines.End = min(manifest.LineSpan(manifest.Line(row.Span.End)).End+1, len(manifest.Text))
+		return diag.Edit{File: manifest, Span: lines}
+	case row.Link != nil:
+		return diag.Edit{File: manifest, Span: row.Link.Whole, Text: "…"}
+	}
+	return diag.Edit{File: manifest, Span: row.NameSpan(), Text: "…"}
 }

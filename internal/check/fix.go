@@ -18,8 +18,13 @@ func SuggestedFixes(out Result) []source.Change { return fixes(out, false) }
 
 func fixes(out Result, safe bool) []source.Change {
 	edits := map[string][]diag.Edit{}
+	var insertions []diag.Edit
 	for _, d := range out.Diagnostics {
 		if d.Fix == nil || d.Fix.Safe != safe || out.Baselined[d] || overlaps(edits, d.Fix.Edits) {
+			continue
+		}
+		if d.Fix.AddsLines {
+			insertions = append(insertions, d.Fix.Edits[0])
 			continue
 		}
 		if !safe && d.Rule == "suppression/unused" {
@@ -31,7 +36,10 @@ func fixes(out Result, safe bool) []source.Change {
 			}
 		}
 	}
-	return diag.Changes(slices.Concat(slices.Collect(maps.Values(edits))...))
+	insertions = slices.DeleteFunc(diag.JoinInsertions(insertions), func(e diag.Edit) bool {
+		return overlaps(edits, []diag.Edit{e})
+	})
+	return diag.Changes(slices.Concat(append(slices.Collect(maps.Values(edits)), insertions)...))
 }
 
 // positionOf searches the sorted edits of a file.

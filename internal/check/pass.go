@@ -63,19 +63,6 @@ func (p *Pass) Known(name string) bool {
 	return slices.ContainsFunc(p.Rules, func(r *Rule) bool { return r.Name == name })
 }
 
-// CreatedBy returns the command that creates a generated file, or "". See [Rule.CreatedBy].
-func (p *Pass) CreatedBy(path string) string {
-	for _, r := range p.Rules {
-		if r.CreatedBy == nil {
-			continue
-		}
-		if command := r.CreatedBy(p.Corpus.Config, path); command != "" {
-			return command
-		}
-	}
-	return ""
-}
-
 // Ran reports whether the rule with that name is chosen and enabled.
 func (p *Pass) Ran(name string) bool { return p.runner.reported[name] }
 

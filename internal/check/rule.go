@@ -34,8 +34,6 @@ type Rule struct {
 	Heuristic bool
 	// Inputs returns the parts of a corpus that the rule needs, so that deleting one can be reported. It may be nil.
 	Inputs func(*corpus.Corpus) []Input
-	// CreatedBy returns the command that creates a file which the rule keeps up to date, or "". It may be nil.
-	CreatedBy func(cfg *config.Config, path string) string
 }
 
 // An Input is a part of a corpus without which some rules have nothing to check.

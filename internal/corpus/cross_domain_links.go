@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"atelier/internal/base/config"
+	"atelier/internal/base/lockfile"
 	"atelier/internal/parse"
 )
 
@@ -48,20 +49,58 @@ func (d *Document) Crossings() []Crossing {
 	return out
 }
 
-// IsBackLink reports whether a crossing to a path needs an acknowledgement that the manifest lacks.
-// That applies to links to a newer document, and to all links from the core document.
-func (c *Corpus) IsBackLink(from *Document, to string) bool {
-	if c.Manifest == nil {
-		return false
+// A Direction says whether a link between two domains goes to older or to later work.
+type Direction uint8
+
+// The directions of links.
+const (
+	// Unordered means that the manifest doesn't say which end is older.
+	Unordered Direction = iota
+	Forward
+	Backward
+)
+
+// DirectionOf returns the direction of a link to a written or planned document of another domain. Since orders
+// the two ends, and an unlisted domain is later than a listed one. Every link from the core document goes backward.
+func (c *Corpus) DirectionOf(from *Document, to string) Direction {
+	source := from.AgeRow()
+	target := c.AgeRowAt(to)
+	sourceIsListed := c.Manifest.ListsDomainAt(c.FolderOf(from))
+	targetIsListed := c.Manifest.ListsDomainAt(c.domainFolderOf(to))
+	switch {
+	case c.Manifest == nil:
+		return Unordered
+	case from == c.Core:
+		return Backward
+	case lockfile.Contains(to), targetIsListed && !sourceIsListed:
+		return Forward
+	case sourceIsListed && !targetIsListed:
+		return Backward
+	case !source.Dated() || !target.Dated():
+		return Unordered
+	case source.Since.Before(target.Since):
+		return Backward
+	case target.Since.Before(source.Since):
+		return Forward
 	}
-	fromRow := from.AgeRow()
-	toRow := c.ageRowAt(to)
-	goesBack := from == c.Core || (fromRow != nil && toRow != nil && toRow.Place > fromRow.Place)
-	return goesBack && c.Manifest.Acknowledges(from.Path, to) == nil
+	return Unordered
 }
 
-// ageRowAt is like [Document.AgeRow], for a document that may be only planned.
-func (c *Corpus) ageRowAt(name string) *ManifestRow {
+// IsBackLink reports whether a crossing to a path needs an acknowledgement that the manifest lacks.
+func (c *Corpus) IsBackLink(from *Document, to string) bool {
+	return c.DirectionOf(from, to) == Backward && c.Manifest.Acknowledges(from.Path, to) == nil
+}
+
+// domainFolderOf returns the folder of the domain of a written or planned document, or "".
+func (c *Corpus) domainFolderOf(name string) string {
+	if d := c.Document(name); d != nil {
+		return c.FolderOf(d)
+	}
+	return c.domainFolderAround(name)
+}
+
+// AgeRowAt is like [Document.AgeRow], for a document that may be only planned.
+func (c *Corpus) AgeRowAt(name string) *ManifestRow {
 	if d := c.Document(name); d != nil {
 		return d.AgeRow()
 	}

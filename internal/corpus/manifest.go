@@ -10,36 +10,53 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
 )
 
-// A Manifest lists the documents in authoring order, and the acknowledged back-links.
+// A Manifest lists the documents with their milestones, and the acknowledged back-links.
 type Manifest struct {
 	Document *Document
-	// Rows are sorted by Since, then by position.
+	// Names are all the places that name a document, by position.
+	Names []*ManifestRow
+	// Rows has one of the Names for each document. They are sorted by Since, then by position.
 	Rows []*ManifestRow
 	Acks []*Acknowledgement
-	// Tables are its tables of documents.
+	// Tables are its tables with a Path column.
 	Tables []*parse.Table
 	byPath map[string]*ManifestRow
+	acks   map[[2]string]*Acknowledgement // by From and To
 	// domains are the names of the domains whose first-principles it lists.
 	domains map[string]bool
+	// folders are the folders of the written or planned domains of which it lists a document.
+	folders map[string]bool
 	// plannedDomains are the folders of the domains that it plans.
 	plannedDomains map[string]bool
 }
 
-// A ManifestRow is one document of the manifest.
+// A ManifestRow is a document that a table row or a list item of the manifest names. One table row can name several.
 type ManifestRow struct {
-	*parse.Row
+	// Block is the cell or the paragraph with the name, and Name is the name's range in its text.
+	Block *parse.Block
+	Name  parse.Range
+	Form  NameForm
+	// Link is the link around the name, or nil.
+	Link *parse.Link
+	// Span is the whole table row or paragraph.
+	Span source.Span
+	// IsSubject means that the row is about this document, and doesn't only list it next to another one.
+	IsSubject   bool
 	Path, Title string
-	// Since is zero if SinceText is invalid. Such a row sorts with the row above it.
+	// Since is zero if SinceText is empty or invalid.
 	Since     Since
 	SinceText string
 	Planned   bool
-	Status    string
-	// Place counts from 0 in authoring order.
+	// Status is in lowercase. A tick is [StatusComplete].
+	Status string
+	// Place counts from 0 in [Manifest.Rows]. It orders pages and tables, but never decides the direction of a link.
 	Place int
 	order Since
+	dated bool // SinceText is valid
 	// Defines is the folder of the domain whose principles the document defines, or "".
 	Defines string
 	// Exists is set if a file has exactly this path.
@@ -48,6 +65,41 @@ type ManifestRow struct {
 	TitleCell, SinceCell, StatusCell *parse.Block
 }
 
+// A NameForm says how the manifest names a document.
+type NameForm uint8
+
+// The forms of names.
+const (
+	// ByPath is the path of a document or of a domain's folder, or a link to it.
+	ByPath NameForm = iota
+	// ByDomain is the name or the title of a domain.
+	ByDomain
+	// ByFileName is a word such as "queues", in a row that names its folder.
+	ByFileName
+)
+
+// StatusComplete is the status of a document that exists.
+const StatusComplete = "complete"
+
+// NameSpan returns the place of the name.
+func (r *ManifestRow) NameSpan() source.Span {
+	if r.Block.Prose.Text == "" {
+		return r.Block.Span
+	}
+	return r.Block.Prose.Span(r.Name.Start, r.Name.End)
+}
+
+// NameText returns the name as it is written.
+func (r *ManifestRow) NameText() string { return r.Block.Prose.Text[r.Name.Start:r.Name.End] }
+
+// InPathColumn reports whether the name is in a column with the header "Path".
+func (r *ManifestRow) InPathColumn() bool {
+	return r.Block.Table != nil && r.Block.Table.Name(r.Block.Column) == "path"
+}
+
+// Dated reports whether the row has a valid Since, which may be [NoPhase]. It is false for nil.
+func (r *ManifestRow) Dated() bool { return r != nil && r.dated }
+
 // NoPhase is the value of the Since column for a document without a phase.
 const NoPhase = "–"
 
@@ -55,7 +107,10 @@ const NoPhase = "–"
 var afterAll = Since{Major: math.MaxInt}
 
 // Unphased reports whether the row says that its document belongs to no phase.
-func (r *ManifestRow) Unphased() bool { return r.SinceText == NoPhase }
+func (r *ManifestRow) Unphased() bool { return r.Since == afterAll }
+
+// IsDash reports whether a cell has only a dash, which means "none".
+func IsDash(text string) bool { return text == "-" || text == "–" || text == "—" }
 
 // An Acknowledgement allows one back-link.
 type Acknowledgement struct {
@@ -75,6 +130,15 @@ type Since struct {
 func (s Since) Compare(o Since) int {
 	return cmp.Or(cmp.Compare(s.Major, o.Major), cmp.Compare(s.Minor, o.Minor), cmp.Compare(s.Patch, o.Patch),
 		cmp.Compare(s.Phase, o.Phase))
+}
+
+// Before reports whether s is certainly earlier than o. A milestone isn't earlier than one of its own phases.
+func (s Since) Before(o Since) bool {
+	if !s.HasPhase || !o.HasPhase {
+		s.Phase = 0
+		o.Phase = 0
+	}
+	return s.Compare(o) < 0
 }
 
 // ParseSince reads "v0.4 P2"; a phase may be missing.
@@ -132,12 +196,7 @@ func (m *Manifest) Acknowledges(from, to string) *Acknowledgement {
 	if m == nil {
 		return nil
 	}
-	for _, a := range m.Acks {
-		if a.From == from && a.To == to {
-			return a
-		}
-	}
-	return nil
+	return m.acks[[2]string{from, to}]
 }
 
 // ManifestDocument returns the file of the manifest, even if it only records former names, or nil.
@@ -153,7 +212,7 @@ func hasFormerNames(d *Document) bool {
 	return slices.ContainsFunc(d.Tables, func(t *parse.Table) bool { return t.Name(0) == "former" })
 }
 
-// readManifest reads the tables of the manifest, unless it only records former names.
+// readManifest reads the manifest, unless it only records former names.
 func (c *Corpus) readManifest() {
 	doc := c.ManifestDocument()
 	if doc == nil || c.Config.Manifest == "" {
@@ -166,13 +225,13 @@ func (c *Corpus) readManifest() {
 		Document:       doc,
 		byPath:         map[string]*ManifestRow{},
 		domains:        map[string]bool{},
+		acks:           map[[2]string]*Acknowledgement{},
+		folders:        map[string]bool{},
 		plannedDomains: map[string]bool{},
 	}
 	c.Manifest = m
-	var last Since // of the row above
-	for _, t := range doc.TablesOf("manifest") {
-		last = m.readDocuments(t, last)
-	}
+	m.readNames(c)
+	m.chooseRows()
 	for _, t := range doc.TablesOf("acknowledgement") {
 		for _, row := range t.Rows {
 			m.Acks = append(m.Acks, &Acknowledgement{
@@ -183,62 +242,67 @@ func (c *Corpus) readManifest() {
 		}
 	}
 	for _, r := range m.Rows {
-		exists, folder, _ := c.tree.Find(r.Path)
-		r.Exists = exists && !folder
-	}
-	slices.SortStableFunc(m.Rows, func(a, b *ManifestRow) int { return a.order.Compare(b.order) })
-	for i, r := range m.Rows {
-		r.Place = i
 		r.Defines = config.DomainOf(r.Path)
 		if r.Defines != "" && (c.Core == nil || r.Path != c.Core.Path) {
 			m.domains[path.Base(r.Defines)] = true
 		}
-		if m.byPath[r.Path] == nil {
-			m.byPath[r.Path] = r
-			if r.Planned && r.Defines != "" && r.Defines != "." {
-				m.plannedDomains[r.Defines] = true
-			}
-			if d := c.byPath[r.Path]; d != nil {
-				d.Row = r
-			}
+		if r.Planned && r.Defines != "" && r.Defines != "." {
+			m.plannedDomains[r.Defines] = true
+		}
+		if d := c.byPath[r.Path]; d != nil {
+			d.Row = r
 		}
 	}
-	for _, a := range m.Acks {
+	for _, r := range m.Rows {
+		m.folders[c.domainFolderOf(r.Path)] = true
+	}
+	for _, a := range slices.Backward(m.Acks) {
 		a.From = c.acknowledged(a.From)
 		a.To = c.acknowledged(a.To)
+		m.acks[[2]string{a.From, a.To}] = a
 	}
 }
 
-// readDocuments reads one manifest table. A row without a valid phase sorts with the row above it,
-// so last carries the phase from one table to the next.
-func (m *Manifest) readDocuments(t *Table, last Since) Since {
-	m.Tables = append(m.Tables, t.Table)
-	for _, row := range t.Rows {
-		r := &ManifestRow{
-			Row:        row,
-			Path:       DocumentPath(t.Text(row, "Path")),
-			Title:      t.Text(row, "Title"),
-			SinceText:  t.Text(row, "Since"),
-			Status:     strings.ToLower(t.Text(row, "Status")),
-			TitleCell:  t.Cell(row, "Title"),
-			SinceCell:  t.Cell(row, "Since"),
-			StatusCell: t.Cell(row, "Status"),
-		}
-		r.Planned = r.Status == "planned"
-		since, dated := ParseSince(r.SinceText)
-		r.Since = since
-		if dated || t.Column("Since") < 0 {
+// chooseRows picks the name that speaks for each document, and sorts them. A row without a valid Since
+// sorts with the row above it.
+func (m *Manifest) chooseRows() {
+	var last Since
+	for _, r := range m.Names {
+		if r.dated && !r.Unphased() {
 			last = r.Since
 		}
 		r.order = last
 		if r.Unphased() {
-			r.Since = afterAll
 			r.order = afterAll
 		}
-		m.Rows = append(m.Rows, r)
+		if old := m.byPath[r.Path]; old == nil || r.outranks(old) {
+			m.byPath[r.Path] = r
+		}
 	}
-	return last
+	m.Rows = xslices.Filter(m.Names, func(r *ManifestRow) bool { return m.byPath[r.Path] == r })
+	slices.SortStableFunc(m.Rows, func(a, b *ManifestRow) int { return a.order.Compare(b.order) })
+	for i, r := range m.Rows {
+		r.Place = i
+	}
 }
+
+// outranks reports whether r says more about a document than an earlier name does. For example, a domain's own row
+// outranks a row that has the domain in a column "Depends on". If a domain has several rows, the oldest counts.
+func (r *ManifestRow) outranks(earlier *ManifestRow) bool {
+	speaks := func(r *ManifestRow) bool { return r.IsSubject || r.Form == ByFileName }
+	switch {
+	case r.InPathColumn() || earlier.InPathColumn():
+		return !earlier.InPathColumn()
+	case speaks(r) != speaks(earlier):
+		return speaks(r)
+	case r.dated != earlier.dated:
+		return r.dated
+	}
+	return r.Since.Before(earlier.Since)
+}
+
+// ListsDomainAt reports whether the manifest lists any document of the domain in a folder.
+func (m *Manifest) ListsDomainAt(folder string) bool { return m != nil && m.folders[folder] }
 
 // acknowledged returns the document that a cell names. A domain folder means its principles
 // document.

@@ -29,7 +29,7 @@ func (d *Document) phaseName(m *parse.Mention) string {
 			return strings.TrimRight(version, ".,;:") + " " + number
 		}
 	}
-	if d.Row != nil {
+	if d.Row.Dated() {
 		milestone, _, _ := strings.Cut(d.Row.SinceText, " ")
 		return milestone + " " + number
 	}

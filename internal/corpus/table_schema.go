@@ -185,6 +185,9 @@ const (
 	ViolationID
 )
 
+// ManifestSchema is the name of the schema for the manifest's tables that start with a Path column.
+const ManifestSchema = "manifest"
+
 // Schemas are the tables that atelier reads.
 var Schemas = []*Schema{
 	{
@@ -267,10 +270,9 @@ var Schemas = []*Schema{
 		},
 	},
 	{
-		Name:    "manifest",
-		Title:   "table of documents",
-		In:      InManifest,
-		Content: true,
+		Name:  ManifestSchema,
+		Title: "table of documents",
+		In:    InManifest,
 		Columns: []Column{
 			{
 				Name:     "Path",
@@ -282,17 +284,11 @@ var Schemas = []*Schema{
 				Help:     "enter the path of an existing document, or remove the row",
 			},
 			{Name: "Title"},
-			{
-				Name:   "Since",
-				Type:   Phase,
-				Filled: true,
-				Report: invalidCell,
-				Help:   "use a milestone and a phase, such as “v0.4 P2”, or “–” if there is no phase",
-			},
-			{Name: "Status", Type: Words, Words: []string{"complete", "planned"}},
+			{Name: "Since", Type: Phase},
+			{Name: "Status", Type: Words, Words: []string{StatusComplete, "planned"}},
 		},
 		Reports: map[string]Report{
-			MissingTable:  misnamedColumn,
+			MissingTable:  {},
 			MissingColumn: misnamedColumn,
 			DuplicateRow:  duplicateKey,
 		},

@@ -5,51 +5,46 @@ import (
 	"fmt"
 	"slices"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check/rules"
+	"atelier/internal/corpus"
+	"atelier/internal/parse"
 )
 
-// AddToManifest extends changes that create documents with their rows in the manifest, if there is
-// one. It skips paths that have a row. The notes tell the user about each new row.
+// AddToManifest extends changes that create a document with its row in the manifest. The note tells the user what
+// happened, or what is left to do. It is empty if there is no manifest, or if that lists the document already.
 func (s *Snapshot) AddToManifest(
-	ctx context.Context, changes []source.Change, paths ...string,
-) (all []source.Change, notes []string, err error) {
-	if len(paths) == 0 {
-		return changes, nil, nil
-	}
+	ctx context.Context, changes []source.Change, name string,
+) (all []source.Change, note string, err error) {
 	after, err := s.With(ctx, changes)
 	if err != nil {
-		return nil, nil, err
+		return nil, "", err
 	}
-	var edits []diag.Edit
-	for _, name := range paths {
-		d := after.corpus.Document(name)
-		if d == nil || d.Row != nil {
-			continue
-		}
-		if fix, phase := rules.ManifestRow(after.corpus, d, openPhase(after.corpus)); fix != nil {
-			edits = diag.AppendInsertion(edits, fix.Edits[0])
-			notes = append(notes, manifestNote(after.corpus.Config, name, phase))
-		}
+	d := after.corpus.Document(name)
+	m := rules.ReadableManifest(after.corpus)
+	if d == nil || d.Row != nil || m == nil {
+		return changes, "", nil
 	}
-	all = slices.Concat(changes, diag.Changes(edits))
-	return source.MergeChanges(all...), notes, nil
-}
-
-func manifestNote(cfg *config.Config, name, phase string) string {
-	switch phase {
-	case "":
-		return fmt.Sprintf("listed %s in %s", name, cfg.Manifest)
-	case "–":
-		return fmt.Sprintf("listed %s in %s, without a phase: all phases of %s are complete",
-			name, cfg.Manifest, cfg.Roadmap)
+	edits := rules.MissingManifestRows(after.corpus, d)
+	if len(edits) == 0 {
+		const format = "add %s to %s by hand; atelier adds rows only to a table with a “Path” column"
+		return changes, fmt.Sprintf(format, name, m.Document.Path), nil
 	}
-	return fmt.Sprintf("listed %s in %s, in phase %s", name, cfg.Manifest, phase)
+	note = fmt.Sprintf("listed %s in %s", name, m.Document.Path)
+	if slices.ContainsFunc(m.Tables, func(t *parse.Table) bool { return t.HasColumn("since") }) {
+		note += "; if it belongs to a phase, enter that under “Since”"
+	}
+	return source.MergeChanges(slices.Concat(changes, diag.Changes(edits))...), note, nil
 }
 
 // CompleteManifest returns the change that adds all unlisted documents to the manifest, if any.
 func (s *Snapshot) CompleteManifest() []source.Change {
-	return diag.Changes(rules.MissingManifestRows(s.corpus))
+	var documents []*corpus.Document
+	for _, d := range s.corpus.Domains {
+		documents = append(documents, d.Documents...)
+	}
+	others := xslices.Filter(s.corpus.Documents, func(d *corpus.Document) bool { return d.Domain == nil })
+	return diag.Changes(rules.MissingManifestRows(s.corpus, append(documents, others...)...))
 }

@@ -27,7 +27,6 @@ var features = []feature{
 		files:       roadmap.Files,
 		unreadFiles: roadmap.UnreadFiles,
 		plainPaths:  roadmap.PlainPaths,
-		openPhase:   roadmap.OpenPhase,
 	},
 	{checks: siterules.Checks, files: nav.Files},
 }
@@ -41,8 +40,6 @@ type feature struct {
 	unreadFiles func(*corpus.Corpus) []*diag.Diagnostic
 	// plainPaths returns the paths that a move must update, although they aren't references.
 	plainPaths func(*corpus.Corpus) []corpus.PlainPath
-	// openPhase returns the phase for a new row of the manifest, or "".
-	openPhase func(*corpus.Corpus) string
 }
 
 // Rules returns the check rules of the core and of all features, sorted by name. The caller may modify them.
@@ -89,13 +86,4 @@ func plainPaths(c *corpus.Corpus) []corpus.PlainPath {
 		}
 	}
 	return paths
-}
-
-func openPhase(c *corpus.Corpus) string {
-	for _, f := range features {
-		if f.openPhase != nil {
-			return f.openPhase(c)
-		}
-	}
-	return ""
 }

@@ -23,15 +23,13 @@ func (d direction) Label() string { return [...]string{"", "acknowledged back-li
 func (d direction) Class() string { return [...]string{"allowed", "acknowledged", "back"}[d] }
 
 func (s *plan) directionOf(from, to *corpus.Document) direction {
-	source := from.AgeRow()
-	target := to.AgeRow()
 	switch {
-	case source == nil || target == nil || target.Place <= source.Place:
-		return allowedLink
 	case s.Corpus.Manifest.Acknowledges(from.Path, to.Path) != nil:
 		return acknowledgedBackLink
+	case s.Corpus.IsBackLink(from, to.Path):
+		return backLink
 	}
-	return backLink
+	return allowedLink
 }
 
 // maxGridSize limits the rows and columns of the grid. In a larger corpus, several domains share a row.

@@ -46,7 +46,9 @@ type Diagnostic struct {
 	Message string
 	// Hint says what to do, in one line; it may be empty.
 	Hint string
-	File *source.File
+	// Snippet is the lines that the hint asks to paste; it is usually empty.
+	Snippet []string
+	File    *source.File
 	// Span is the smallest text that is wrong.
 	Span source.Span
 	// Target distinguishes the findings of one rule in one block, for example by the broken path. It is part of
@@ -84,6 +86,8 @@ type Fix struct {
 	// Safe means that the fix is certainly right. --fix applies only safe fixes.
 	Safe  bool
 	Edits []Edit
+	// AddsLines means that its only edit inserts whole lines, so it can be combined with such fixes at the same place.
+	AddsLines bool
 }
 
 // An Edit replaces the text under a span. An empty span inserts.
@@ -92,6 +96,9 @@ type Edit struct {
 	Span source.Span
 	Text string
 }
+
+// HelpLines returns the hint, followed by the lines of the snippet.
+func (d *Diagnostic) HelpLines() []string { return append([]string{d.Hint}, d.Snippet...) }
 
 // At starts a finding. The methods below complete it, and return it so that calls can be chained.
 func At(file *source.File, span source.Span, target string) *Diagnostic {

@@ -3,6 +3,7 @@ package diag
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"atelier/internal/base/source"
 )
@@ -22,13 +23,19 @@ func Changes(edits []Edit) []source.Change {
 	return changes
 }
 
-// AppendInsertion adds an insertion to a list of edits. If the list has one for the same place, it
-// extends that one, because [Apply] would skip the second.
-func AppendInsertion(edits []Edit, e Edit) []Edit {
-	samePlace := func(other Edit) bool { return other.File == e.File && other.Span == e.Span }
-	if i := slices.IndexFunc(edits, samePlace); i >= 0 {
-		edits[i].Text += e.Text
-		return edits
+// JoinInsertions makes one edit of the insertions at each place, because [Apply] would skip all but one of them.
+func JoinInsertions(insertions []Edit) []Edit {
+	var joined []Edit
+	texts := map[Edit][]string{} // by the edit without its text
+	for _, e := range insertions {
+		place := Edit{File: e.File, Span: e.Span}
+		if texts[place] == nil {
+			joined = append(joined, place)
+		}
+		texts[place] = append(texts[place], e.Text)
 	}
-	return append(edits, e)
+	for i, place := range joined {
+		joined[i].Text = strings.Join(texts[place], "")
+	}
+	return joined
 }

@@ -2,17 +2,16 @@ package mutation
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
 )
 
-// earlier reports whether a document was authored before another one and is in another domain
-// of the same collection.
+// earlier reports whether a document has an earlier Since than another one, and is in another domain.
 func earlier(a, b *corpus.Document) bool {
-	return a.Row != nil && b.Row != nil && a.Row.Place < b.Row.Place && a.Domain != nil && a.Domain != b.Domain &&
-		a.Domain.First.Row != nil && a.Domain.First.Row.Place < b.Row.Place
+	return a.Row != nil && b.Row != nil && a.Row.Since.Before(b.Row.Since) && a.Domain != nil && a.Domain != b.Domain
 }
 
 var linkFaults = []Operator{
@@ -65,6 +64,16 @@ var linkFaults = []Operator{
 			if home != nil && earlier(d, home) && s.Manifest.Acknowledges(d.Path, home.Path) == nil {
 				return "Avoid `" + a.ID + "` as well.", a.ID
 			}
+		}
+		return "", ""
+	})},
+	{"link/back-link", inProse(func(s *Sound, d *corpus.Document) (string, string) {
+		// A link back to a document of the same Since makes the two domains link to each other.
+		for _, other := range s.Referrers(d) {
+			if other.Domain == nil || d.Domain == nil || other.Domain == d.Domain || s.DirectionOf(d, other.Path) != corpus.Unordered {
+				continue
+			}
+			return "See `" + other.Path + "` as well.", other.Path
 		}
 		return "", ""
 	})},
@@ -124,4 +133,11 @@ var linkFaults = []Operator{
 		}
 		return out
 	}},
+}
+
+// linkedFromOtherDomain reports whether a document of another domain links to a document, or to something that it owns.
+func linkedFromOtherDomain(s *Sound, d *corpus.Document) bool {
+	return slices.ContainsFunc(s.Documents, func(other *corpus.Document) bool {
+		return slices.ContainsFunc(other.Crossings(), func(x corpus.Crossing) bool { return x.Owner == d })
+	})
 }

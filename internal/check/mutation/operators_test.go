@@ -353,7 +353,7 @@ var registerFaults = []Operator{
 
 var manifestFaults = []Operator{
 	{"format/unread-text", func(s *Sound) []Mutant {
-		others := map[string][]string{"path": {"File", "Document"}, "since": {"Introduced", "Milestone"}, "status": {"State", "Statuss"}}
+		others := map[string][]string{"since": {"Introduced", "Milestone"}, "status": {"State", "Statuss"}}
 		var out []Mutant
 		for _, t := range s.Manifest.Tables {
 			for i, cell := range t.Header {
@@ -367,11 +367,11 @@ var manifestFaults = []Operator{
 	{"manifest/unlisted-document", unlisted(corpus.KindDerived)},
 	{"manifest/unlisted-document", unlisted(corpus.KindFirstPrinciples)},
 	{"table/invalid-cell", eachRow(func(s *Sound, row *corpus.ManifestRow) []Mutant {
-		whole := line(s.Manifest.Document, row.Row.Span.Start)
+		whole := line(s.Manifest.Document, row.Span.Start)
 		return []Mutant{insert(s.Manifest.Document, whole.End, fmt.Sprintf("| `domains/core/lost-%d.md` | Lost | %s | complete |\n", s.Random.IntN(1000), row.SinceText), "domains")}
 	})},
 	{"table/duplicate", eachRow(func(s *Sound, row *corpus.ManifestRow) []Mutant {
-		whole := line(s.Manifest.Document, row.Row.Span.Start)
+		whole := line(s.Manifest.Document, row.Span.Start)
 		return []Mutant{insert(s.Manifest.Document, whole.End, s.Manifest.Document.File.Slice(whole), "")}
 	})},
 	{"manifest/title-mismatch", eachRow(func(s *Sound, row *corpus.ManifestRow) []Mutant {
@@ -413,7 +413,7 @@ func unlisted(kind corpus.Kind) func(*Sound) []Mutant {
 		if d == nil || d.Kind != kind {
 			return nil
 		}
-		m := replace(s.Manifest.Document, line(s.Manifest.Document, row.Row.Span.Start), "")
+		m := replace(s.Manifest.Document, line(s.Manifest.Document, row.Span.Start), "")
 		m.Path, m.At = d.Path, d.TitleSpan.Start
 		return []Mutant{m}
 	})

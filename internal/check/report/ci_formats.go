@@ -135,7 +135,7 @@ func junit(w io.Writer, f *Findings, _ Options) error {
 		var cases []testcase
 		var out strings.Builder
 		for _, d := range byPath[path] {
-			text := strings.TrimSuffix(Concise(d)+"\n"+d.Hint, "\n")
+			text := strings.TrimSuffix(Concise(d)+"\n"+strings.Join(d.HelpLines(), "\n"), "\n")
 			if d.Severity != diag.Error {
 				out.WriteString(text + "\n")
 				continue

@@ -2,6 +2,7 @@ package report
 
 import (
 	"io"
+	"strings"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/jsonio"
@@ -76,7 +77,7 @@ func finding(d *diag.Diagnostic, fingerprint string) jsonFinding {
 		Rule:        d.Rule,
 		Severity:    d.Severity.String(),
 		Message:     d.Message,
-		Hint:        d.Hint,
+		Hint:        strings.Join(d.HelpLines(), "\n"),
 		Path:        d.File.Path,
 		Line:        start.Line,
 		Column:      start.Column,

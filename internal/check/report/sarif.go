@@ -184,7 +184,8 @@ func sentence(d *diag.Diagnostic) string {
 	if d.Hint == "" {
 		return d.Message
 	}
-	return withPeriod(d.Message) + " " + withPeriod(upperFirst(d.Hint))
+	text := withPeriod(d.Message) + " " + withPeriod(upperFirst(d.Hint))
+	return strings.Join(append([]string{text}, d.Snippet...), "\n")
 }
 
 // withPeriod adds a period to a text that doesn't end with punctuation.

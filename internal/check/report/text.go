@@ -89,6 +89,9 @@ func (p *textWriter) finding(d *diag.Diagnostic) {
 	if d.Hint != "" {
 		p.note(margin, "help", printable(d.Hint))
 	}
+	for _, line := range d.Snippet {
+		p.WriteString("  " + printable(line) + "\n") // with four spaces, Markdown would read it as code
+	}
 }
 
 func (p *textWriter) note(margin int, label, message string) {

@@ -44,7 +44,7 @@ func listedButSkipped(p *check.Pass, m *corpus.Manifest) {
 	for _, row := range m.Rows {
 		expected := config.Match(slices.Concat(p.Config.NamedDocuments(), config.Default().NamedDocuments()), row.Path)
 		if why := filetree.SkipReason(p.Config, row.Path); row.Exists && expected && why != "" {
-			p.Report(diag.At(m.Document.File, CellSpan(row.Cells[0]), row.Path).About(row.Path).
+			p.Report(diag.At(m.Document.File, row.NameSpan(), row.Path).About(row.Path).
 				Say("“%s” is listed, but atelier doesn't check it because %s", row.Path, why).
 				Help("include the document again, or remove its row"))
 		}

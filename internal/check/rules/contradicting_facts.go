@@ -70,7 +70,7 @@ func compareDomainPhases(p *check.Pass, m *corpus.Manifest) {
 		if d.Kind != corpus.KindDerived || d.Row == nil || !d.Row.Since.HasPhase {
 			continue
 		}
-		if base := d.Domain.First.Row; base != nil && base.SinceCell != nil && d.Row.Since.Compare(base.Since) < 0 {
+		if base := d.Domain.First.Row; base.Dated() && d.Row.Since.Before(base.Since) {
 			found := diag.At(m.Document.File, CellSpan(d.Row.SinceCell), d.Path).
 				Say("%s is listed as older than the principles that it derives from", d.Path).
 				Help("correct one of the phases").
@@ -136,11 +136,11 @@ func compareAcknowledgement(c *corpus.Corpus, a *corpus.Acknowledgement) *diag.D
 	from := c.Manifest.RowOf(a.From)
 	to := c.Manifest.RowOf(a.To)
 	fromCore := c.Core != nil && a.From == c.Core.Path
-	if from != nil && to != nil && from.Place > to.Place && !from.Planned && !fromCore {
+	if from.Dated() && to.Dated() && to.Since.Before(from.Since) && !from.Planned && !fromCore {
 		file := c.Manifest.Document.File
 		found := diag.At(file, CellSpan(a.Cells[0]), a.From+" "+a.To).
-			See(file, to.Text, "the row of the target").
-			See(file, from.Text, "the row of the source")
+			See(file, to.Span, "the row of the target").
+			See(file, from.Span, "the row of the source")
 		found.Severity = diag.Warning
 		return found.Say("this row acknowledges a back-link, but %s is older than %s", a.To, a.From).
 			Help("swap the two paths, or remove the row")

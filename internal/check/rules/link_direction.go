@@ -1,63 +1,39 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
-	"path"
-	"slices"
 
 	"atelier/internal/base/diag"
-	"atelier/internal/base/source"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 )
 
 func backLinksIn(p *check.Pass, d *corpus.Document) {
 	for _, x := range d.Crossings() {
-		if isUnacknowledgedBackLink(p.Corpus, x) && x.Problem != corpus.NoAnchor {
+		if p.Corpus.IsBackLink(d, x.OwnerPath) && x.Problem != corpus.NoAnchor {
 			p.Report(backLink(p.Corpus, x))
 		}
 	}
 }
 
-func linkBackLink(p *check.Pass) {
-	var crossings []corpus.Crossing
-	for _, d := range p.Documents() {
-		crossings = append(crossings, d.Crossings()...)
-	}
-	if p.Corpus.Manifest == nil {
-		mutualLinks(p, crossings)
-	} else {
-		p.Report(misplacedRow(p.Corpus, placedLinks(p.Corpus, crossings)))
-	}
-}
-
-// placeOfTarget is like [corpus.Document.AgeRow], for the target of a crossing, which may be only planned.
-func placeOfTarget(c *corpus.Corpus, x corpus.Crossing) *corpus.ManifestRow {
-	if x.Owner != nil {
-		return x.Owner.AgeRow()
-	}
-	return c.Manifest.RowOf(x.OwnerPath)
-}
-
-// isUnacknowledgedBackLink reports whether a crossing is a back-link that the manifest doesn't acknowledge.
-func isUnacknowledgedBackLink(c *corpus.Corpus, x corpus.Crossing) bool {
-	return c.IsBackLink(x.From, x.OwnerPath)
-}
-
 func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 	to := x.OwnerPath
-	d := diag.At(x.From.File, x.Span, to).
-		Help("link from the newer document instead, or acknowledge the link in %s and in the other domain's "+
-			"relationship list", c.Config.Manifest)
+	d := diag.At(x.From.File, x.Span, to)
 	d.Group = x.From.Path + " " + to
 	from := x.From.AgeRow()
-	row := placeOfTarget(c, x)
-	if x.From == c.Core {
-		d.Message = fmt.Sprintf("the core document links to “%s”, but it must not link to other documents", to)
-		d.Hint = "link from the other document to the core document instead"
-	} else {
-		d.Message = fmt.Sprintf("“%s” (%s) links to the newer document “%s” (%s)",
-			x.From.Path, since(from), to, since(row))
+	row := c.AgeRowAt(to)
+	switch {
+	case x.From == c.Core:
+		d.Say("the core document links to “%s”, but it must not link to other documents", to).
+			Help("link from the other document to the core document instead")
+	case !c.Manifest.ListsDomainAt(x.Folder):
+		d.Say("“%s” links to “%s”, which is newer because the manifest doesn't list its domain", x.From.Path, to)
+		helpAcknowledge(c, d, "link from the newer document instead", x)
+	default:
+		d.Say("“%s” (%s) links to the newer document “%s” (%s)", x.From.Path, since(from), to, since(row))
+		helpAcknowledge(c, d, "link from the newer document instead", x)
 	}
 	if x.Path != to && x.Status != corpus.External {
 		d.Message += "; " + InQuotes(x.Text) + " belongs to that document"
@@ -78,141 +54,61 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 	return d
 }
 
+// helpAcknowledge sets a help that offers a remedy, and the table that acknowledges some links instead.
+func helpAcknowledge(c *corpus.Corpus, d *diag.Diagnostic, remedy string, links ...corpus.Crossing) {
+	d.Help("%s, or add this table to %s, with your reason", remedy, c.Config.FormerNamesFile())
+	d.Snippet = []string{"| From | To | Why |", "| --- | --- | --- |"}
+	for _, x := range links[:min(len(links), maxPlaces)] {
+		row := fmt.Sprintf("| `%s` | `%s` | |", x.From.Path, x.OwnerPath)
+		d.Snippet = append(d.Snippet, plaintext.SafeLine(row))
+	}
+}
+
 // since returns a row's milestone and phase for a message.
 func since(row *corpus.ManifestRow) string {
-	if row.SinceText == "" || row.Unphased() {
+	if row.Unphased() {
 		return "no milestone"
 	}
 	return row.SinceText
 }
 
-// mutualLinks reports the domains that link to each other, if there is no manifest that
-// says which of them is older.
-func mutualLinks(p *check.Pass, crossings []corpus.Crossing) {
-	type folders struct{ from, to string }
-	first := map[folders]corpus.Crossing{}
-	for _, x := range slices.Backward(crossings) {
-		first[folders{p.Corpus.FolderOf(x.From), x.Folder}] = x
-	}
-	for _, x := range crossings {
-		from := p.Corpus.FolderOf(x.From)
-		back, isMutual := first[folders{x.Folder, from}]
-		if !isMutual || from < x.Folder || first[folders{from, x.Folder}] != x {
-			continue
-		}
-		p.Report(diag.At(x.From.File, x.Span, x.Folder).Say("“%s” and “%s” link to each other", from, x.Folder).
-			Help("remove the links in one direction, or add a manifest that defines the order of the documents").
-			See(back.From.File, back.Span, "the first link in the other direction"))
-	}
-}
+// A domainPair is the folders of the source and the target of a link.
+type domainPair struct{ from, to string }
 
-// A placedLink is a link between domains, with the manifest rows of both ends.
-type placedLink struct {
-	from, to     *corpus.ManifestRow
-	acknowledged bool
-	file         *source.File
-	span         source.Span
-}
-
-func (l placedLink) goesBack() bool { return !l.acknowledged && l.to.Place > l.from.Place }
-
-func placedLinks(c *corpus.Corpus, crossings []corpus.Crossing) []placedLink {
-	var links []placedLink
-	for _, x := range crossings {
-		from := x.From.AgeRow()
-		to := placeOfTarget(c, x)
-		if x.From != c.Core && from != nil && to != nil {
-			acknowledged := c.Manifest.Acknowledges(x.From.Path, x.OwnerPath) != nil
-			links = append(links, placedLink{
-				from:         from,
-				to:           to,
-				acknowledged: acknowledged,
-				file:         x.From.File,
-				span:         x.Span,
-			})
-		}
-	}
-	return links
-}
-
-// misplacedRow reports the manifest row whose milestone causes the most back-links, if a
-// neighbor's milestone would fix them all. In that case, the mistake is one typo. It is nil if
-// there is no such row.
-//
-// For example, a row has "v0.1 P1" between rows of "v0.7 P1". Its document then seems older than the
-// five documents that it links to, so one finding at the row replaces five at the links.
-func misplacedRow(c *corpus.Corpus, all []placedLink) *diag.Diagnostic {
-	if !slices.ContainsFunc(all, placedLink.goesBack) {
-		return nil
-	}
-	links := map[*corpus.ManifestRow][]placedLink{} // by the rows of both ends
-	back := map[*corpus.ManifestRow][]placedLink{}
-	for _, l := range all {
-		for _, row := range []*corpus.ManifestRow{l.from, l.to} {
-			links[row] = append(links[row], l)
-			if l.goesBack() {
-				back[row] = append(back[row], l)
-			}
-		}
-	}
-	written := slices.Clone(c.Manifest.Rows)
-	slices.SortFunc(written, func(a, b *corpus.ManifestRow) int { return a.Row.Span.Start - b.Row.Span.Start })
-	var found *diag.Diagnostic
-	most := 1
-	for i, row := range written {
-		if len(back[row]) <= most || row.SinceCell == nil {
-			continue
-		}
-		neighbors := []int{i - 1, i + 1}
-		if i+1 < len(written) && path.Dir(written[i+1].Path) == path.Dir(row.Path) {
-			slices.Reverse(neighbors) // the first document of its domain
-		}
-		for _, j := range neighbors {
-			if j < 0 || j >= len(written) || written[j].Table != row.Table || written[j].SinceText == row.SinceText {
+// mutualLinks reports the domains that link to each other, among the links that the manifest neither orders nor
+// acknowledges. The finding is in the direction with fewer links, which is the easier one to remove.
+func mutualLinks(p *check.Pass) {
+	c := p.Corpus
+	var pairs []domainPair
+	links := map[domainPair][]corpus.Crossing{} // one for each two documents
+	for _, d := range p.Documents() {
+		seen := map[string]bool{}
+		for _, x := range d.Crossings() {
+			isSettled := c.DirectionOf(d, x.OwnerPath) != corpus.Unordered ||
+				c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil
+			if isSettled || seen[x.OwnerPath] {
 				continue
 			}
-			if fitsBeside(row, written[j], j < i, links[row]) {
-				found = misplaced(c, row, written[j], back[row])
-				most = len(back[row])
-				break
+			seen[x.OwnerPath] = true
+			pair := domainPair{c.FolderOf(d), x.Folder}
+			if links[pair] == nil {
+				pairs = append(pairs, pair)
 			}
+			links[pair] = append(links[pair], x)
 		}
 	}
-	return found
-}
-
-// fitsBeside reports whether moving a row directly after or before another one would leave its document without
-// back-links in either direction.
-func fitsBeside(row, beside *corpus.ManifestRow, after bool, links []placedLink) bool {
-	place := 2*beside.Place - 1 // places are doubled, to have some between them
-	if after {
-		place = 2*beside.Place + 1
-	}
-	of := func(end *corpus.ManifestRow) int {
-		if end == row {
-			return place
+	for _, pair := range pairs {
+		there := links[pair]
+		back := links[domainPair{pair.to, pair.from}]
+		if cmp.Or(cmp.Compare(len(there), len(back)), cmp.Compare(pair.to, pair.from)) > 0 {
+			continue
 		}
-		return 2 * end.Place
+		found := diag.At(there[0].From.File, there[0].Span, pair.to).
+			Say("“%s” and “%s” link to each other", pair.from, pair.to).
+			See(back[0].From.File, back[0].Span, "the first link in the other direction")
+		helpAcknowledge(c, found, "remove the links in one direction", there...)
+		p.Report(found)
 	}
-	return !slices.ContainsFunc(links, func(l placedLink) bool { return !l.acknowledged && of(l.to) > of(l.from) })
-}
-
-func misplaced(c *corpus.Corpus, row, beside *corpus.ManifestRow, back []placedLink) *diag.Diagnostic {
-	file := c.Manifest.Document.File
-	found := diag.At(file, row.SinceCell.Span, fmt.Sprintf("%s, %d links", row.Path, len(back))).
-		Say("%s is listed under “%s”, which makes %d links point to newer documents",
-			row.Path, row.SinceText, len(back)).
-		Help("correct the phase, or link from the newer documents instead")
-	fillCell(found, row.SinceCell, beside.SinceText)
-	found.Tier = diag.TierLinks
-	for _, l := range back[:min(len(back), maxPlaces)] {
-		found.Related = append(found.Related, diag.Related{
-			File:    l.file,
-			Span:    l.span,
-			Message: "this link points to a newer document",
-		})
-	}
-	return found
 }
 
 func linkUnusedAcknowledgement(p *check.Pass, d *corpus.Document) {

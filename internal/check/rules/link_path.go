@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/url"
 	"path"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -19,7 +18,12 @@ import (
 	"atelier/internal/parse"
 )
 
-func linkDangling(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+func linkDangling(p *check.Pass, d *corpus.Document) {
+	eachLink(missingTarget)(p, d)
+	manifestMissingDocuments(p, d)
+}
+
+func missingTarget(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	switch {
 	case ref.Status == corpus.Planned && ref.From.Kind != corpus.KindManifest:
 		return plannedLink(c, ref)
@@ -40,7 +44,7 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 		Say("“%s” doesn't exist", written).
 		Help("correct the path, or create the file")
 	d.Group = ref.Path
-	if ref.Bare && !ref.CrossLink {
+	if ref.Bare && !ref.CrossLink && c.Manifest.RowOf(ref.Path) == nil {
 		d.Severity = diag.Warning // the text may be about another project
 	}
 	d.Group += "\x00" + d.Severity.String() // an info or a warning must not hide an error
@@ -265,7 +269,7 @@ func lists(c *corpus.Corpus, ref *corpus.Reference) bool {
 	b := ref.Mention.Block
 	switch ref.From.Kind {
 	case corpus.KindManifest:
-		return c.Manifest != nil && b.Column == 0 && slices.Contains(c.Manifest.Tables, b.Table)
+		return c.Manifest != nil && inTableOfPaths(b)
 	case corpus.KindRoadmap:
 		return b.Column < len(b.Table.Header) &&
 			strings.Contains(strings.ToLower(b.Table.Header[b.Column].Prose.Text), "deliverables")
@@ -377,7 +381,7 @@ func relatedTitle(d *corpus.Document, message string) diag.Related {
 
 // relatedRow returns a manifest row as a related location.
 func relatedRow(c *corpus.Corpus, row *corpus.ManifestRow, message string) diag.Related {
-	return diag.Related{File: c.Manifest.Document.File, Span: firstCell(row.Row), Message: message}
+	return diag.Related{File: c.Manifest.Document.File, Span: row.NameSpan(), Message: message}
 }
 
 // firstCell returns the first cell of a row, or the row if it has no cells.

@@ -70,26 +70,26 @@ func TestLinkRelatedLocations(t *testing.T) {
 		want       []string // hint, target, related places
 	}{
 		{"link/back-link", "both rows and the ways out", []edit{backward}, []string{
-			"link from the newer document instead, or acknowledge the link in MANIFEST.md and in the other domain's relationship list",
+			"link from the newer document instead, or add this table to MANIFEST.md, with your reason",
 			"domains/sample/topic.md",
-			"MANIFEST.md:7:3 this document's row",
-			"MANIFEST.md:9:3 the newer document's row",
+			"MANIFEST.md:7:4 this document's row",
+			"MANIFEST.md:9:4 the newer document's row",
 		}},
 		{"link/back-link", "the row that acknowledges another link", []edit{backward, acknowledges("domains/older/patterns.md", "domains/sample/first-principles.md")}, []string{
-			"link from the newer document instead, or acknowledge the link in MANIFEST.md and in the other domain's relationship list",
+			"link from the newer document instead, or add this table to MANIFEST.md, with your reason",
 			"domains/sample/topic.md",
-			"MANIFEST.md:7:3 this document's row",
-			"MANIFEST.md:9:3 the newer document's row",
+			"MANIFEST.md:7:4 this document's row",
+			"MANIFEST.md:9:4 the newer document's row",
 			"MANIFEST.md:17:3 this row acknowledges a link to “domains/sample/first-principles.md”",
 		}},
 		{"link/back-link", "core", []edit{{"domains/core/first-principles.md", "It does what it says.", "See older P1."}}, []string{
 			"link from the other document to the core document instead", "domains/older/first-principles.md",
-			"MANIFEST.md:5:3 this document's row",
-			"MANIFEST.md:6:3 the newer document's row",
+			"MANIFEST.md:5:4 this document's row",
+			"MANIFEST.md:6:4 the newer document's row",
 		}},
 		{"link/back-link", "the other way", []edit{{file: "MANIFEST.md"}, backward}, []string{
-			"remove the links in one direction, or add a manifest that defines the order of the documents",
-			"domains/older", "domains/older/patterns.md:8:65 the first link in the other direction",
+			"remove the links in one direction, or add this table to MANIFEST.md, with your reason",
+			"domains/sample", "domains/sample/first-principles.md:7:47 the first link in the other direction",
 		}},
 		{"link/dangling", "the most similar document", []edit{{decisions, topOf, topOf + "\nSee `domains/sample/topik`.\n"}}, []string{
 			"correct the path, or list the document in the manifest as planned", "domains/sample/topik",
@@ -103,7 +103,7 @@ func TestLinkRelatedLocations(t *testing.T) {
 		}},
 		{"link/dangling", "the row that plans it", []edit{{decisions, topOf, topOf + "\nSee `domains/newer/topic`.\n"}}, []string{
 			"write the document, or remove the link until it exists", "domains/newer/topic",
-			"MANIFEST.md:11:3 its row in the manifest",
+			"MANIFEST.md:11:4 its row in the manifest",
 		}},
 		{"link/missing-anchor", "the nearest anchor", []edit{{decisions, topOf, topOf + "\nSee [a](../domains/older/patterns.md#what-violate-the-patterns).\n"}}, []string{
 			"link to an existing heading", "domains/older/patterns.md#what-violate-the-patterns",

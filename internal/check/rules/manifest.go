@@ -3,11 +3,9 @@ package rules
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
@@ -16,29 +14,12 @@ import (
 	"atelier/internal/parse"
 )
 
-// ReadableManifest returns the manifest if it has a table of documents, or else nil.
+// ReadableManifest returns the manifest if it lists a document or has a table for them, or else nil.
 func ReadableManifest(c *corpus.Corpus) *corpus.Manifest {
-	if m := c.Manifest; m != nil && len(m.Tables) > 0 {
+	if m := c.Manifest; m != nil && len(m.Rows)+len(m.Tables) > 0 {
 		return m
 	}
 	return nil
-}
-
-// mustBeListed reports whether a document needs a row in the manifest.
-func mustBeListed(c *corpus.Corpus, d *corpus.Document) bool {
-	switch d.Kind {
-	case corpus.KindManifest, corpus.KindRoadmap:
-		return false
-	case corpus.KindPage:
-		if c.IsOtherPage(d.Path) {
-			return false
-		}
-		isSelected := slices.ContainsFunc(c.Config.Principles, func(s config.Selector) bool {
-			return config.MatchDocument(s.Included(), d.Path)
-		})
-		return d.Published() && !c.InCollection(d.Path) && !isSelected && d.Path != "PERSONAS.md" && !d.Imported()
-	}
-	return !d.Imported()
 }
 
 // TitleSpan returns the title of a document, or the place for it.
@@ -75,7 +56,7 @@ func manifestFrontMatterMismatch(p *check.Pass, row *corpus.ManifestRow, d *corp
 	}
 	// Any other status in the manifest is wrong, because the document exists.
 	status := frontMatterText(d, "status")
-	if status != "" && row.Status == statusComplete && !strings.EqualFold(status, row.Status) {
+	if status != "" && row.Status == corpus.StatusComplete && !strings.EqualFold(status, row.Status) {
 		p.Report(frontMatterMismatch(p.Corpus.Manifest, d, "status", status, row.Status, row.StatusCell))
 	}
 }
@@ -87,11 +68,7 @@ func SameSince(front, row string) bool {
 	if !okA || !okB {
 		return strings.EqualFold(front, row)
 	}
-	if !a.HasPhase || !b.HasPhase {
-		a.Phase = 0
-		b.Phase = 0
-	}
-	return a.Compare(b) == 0
+	return !a.Before(b) && !b.Before(a)
 }
 
 func frontMatterMismatch(
@@ -112,102 +89,81 @@ func frontMatterMismatch(
 
 func manifestMissing(p *check.Pass) {
 	c := p.Corpus.Local()
+	domains := c.FormatDomains()
+	m := c.ManifestDocument()
+	const consequence = "so atelier can't find every back-link"
+	const help = "list the documents or the domains, for example in a “| Path | Since |” table"
+	isDated := func(d *corpus.Document) bool { return d.Domain != nil && d.Row.Dated() && !d.Row.Unphased() }
 	switch {
-	case len(c.FormatDomains()) == 0 || c.Config.Manifest == "":
-	case c.Manifest == nil && c.ManifestDocument() != nil:
-		m := c.ManifestDocument()
-		p.Report(diag.At(m.File, TitleSpan(m), m.Path).InfoIf(true).
-			Say("%s only records former names, so atelier doesn't know the order of the documents", m.Path).
-			Help("add a “| Path | Title |” table that lists the documents from oldest to newest"))
-	case c.Manifest == nil:
-		first := cmp.Or(c.Core, c.FormatDomains()[0].First)
+	case len(domains) == 0 || c.Config.Manifest == "":
+	case m == nil:
+		first := cmp.Or(c.Core, domains[0].First)
 		p.Report(diag.At(first.File, TitleSpan(first), c.Config.Manifest).About(c.Config.Manifest).
-			Say("the corpus has no %s, so atelier doesn't know the order of the documents", c.Config.Manifest).
-			Help("create the file with a “| Path | Title |” table that lists the documents from oldest to newest"))
-	case len(c.Manifest.Tables) == 0:
-		m := c.Manifest.Document
+			Say("the corpus has no %s, %s", c.Config.Manifest, consequence).
+			Help("create the file, and " + help))
+	case ReadableManifest(c) == nil:
 		found := diag.At(m.File, TitleSpan(m), m.Path).About(m.Path)
-		found.Severity = diag.Error
-		p.Report(found.Say("%s has no table of documents, so atelier doesn't know their order", m.Path).
-			Help("add a “| Path | Title |” table that lists the documents from oldest to newest"))
+		if hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0; !hasOtherPurpose {
+			found.Severity = diag.Error
+		}
+		p.Report(found.Say("%s lists no documents, %s", m.Path, consequence).Help(help))
+	case len(domains) > 1 && !slices.ContainsFunc(c.Documents, isDated):
+		p.Report(diag.At(m.File, TitleSpan(m), "Since").InfoIf(true).
+			Say("%s has no milestones for the domains, %s", m.Path, consequence).
+			Help("add a “Since” column with values such as “v0.4” or “v0.4 P2”"))
 	}
 }
 
-// ManifestRow returns the fix that adds a new document to the manifest, or nil if there is no table. It also
-// returns the phase in the row: that of the front matter, or else the given one, or else the neighbor's.
-func ManifestRow(c *corpus.Corpus, d *corpus.Document, phase string) (*diag.Fix, string) {
-	m := ReadableManifest(c)
-	if m == nil {
-		return nil, ""
+// manifestSinceCells reports the cells in the manifest's Since columns that don't have a milestone.
+func manifestSinceCells(p *check.Pass, d *corpus.Document) {
+	m := p.Corpus.Manifest
+	if m == nil || d != m.Document {
+		return
 	}
-	return newRowWriter(m).row(d, phase)
+	for _, row := range m.Names {
+		if !row.IsSubject || row.SinceCell == nil || row.Dated() || !(row.Exists || row.Planned) {
+			continue
+		}
+		text := plaintext.OneLine(row.SinceText)
+		found := diag.At(d.File, CellSpan(row.SinceCell), cmp.Or(text, row.NameText())).
+			Say("%s isn't a valid milestone and phase", InQuotes(text)).
+			Help("use a milestone and a phase, such as “v0.4 P2”, or “–” if there is no phase")
+		if text == "" {
+			found.Say("the “Since” cell is empty for %s", InQuotes(row.NameText()))
+		} else if right := nearestSince(text); right != "" {
+			found.Message += fmt.Sprintf("; did you mean “%s”?", right)
+			fillCell(found, row.SinceCell, right).SafeIf(!containsMarkup(d.File, row.SinceCell))
+		}
+		p.Report(found)
+	}
 }
 
-// rowWriter writes rows for documents that a manifest lacks.
-type rowWriter struct {
-	manifest *corpus.Manifest
-	// last has the last row for each folder, including its subfolders.
-	last map[string]*corpus.ManifestRow
-	// domain is the last row of a document that defines principles.
-	domain *corpus.ManifestRow
+// manifestMissingDocuments reports the listed documents that don't exist. It skips the names that other rules
+// check: links, paths that are references, and the first column of a table of paths.
+func manifestMissingDocuments(p *check.Pass, d *corpus.Document) {
+	m := p.Corpus.Manifest
+	if m == nil || d != m.Document {
+		return
+	}
+	isCited := func(mention *parse.Mention) bool {
+		ref := d.Reference(mention)
+		return ref != nil && ref.Cites()
+	}
+	for _, row := range m.Names {
+		isChecked := row.Link != nil || inTableOfPaths(row.Block) ||
+			slices.ContainsFunc(row.Block.MentionsWithin(row.Name.Start, row.Name.End), isCited)
+		if !row.Exists && !row.Planned && !isChecked {
+			p.Report(diag.At(d.File, row.NameSpan(), row.Path).About(row.Path).
+				Say("the manifest lists %s, but there is no document “%s”", InQuotes(row.NameText()), row.Path).
+				Help("correct the name, or remove it"))
+		}
+	}
 }
 
-func newRowWriter(m *corpus.Manifest) *rowWriter {
-	w := &rowWriter{manifest: m, last: map[string]*corpus.ManifestRow{}}
-	for _, row := range m.Rows {
-		if row.Defines != "" && (w.domain == nil || w.domain.Span.Start < row.Span.Start) {
-			w.domain = row
-		}
-		for dir := path.Dir(row.Path); ; dir = path.Dir(dir) {
-			if old := w.last[dir]; old == nil || old.Span.Start < row.Span.Start {
-				w.last[dir] = row
-			}
-			if dir == "." || dir == "/" {
-				break
-			}
-		}
-	}
-	return w
+// inTableOfPaths reports whether a block of the manifest is a cell that [corpus.ManifestSchema] checks as a path.
+func inTableOfPaths(b *parse.Block) bool {
+	return b.Table != nil && b.Column == 0 && b.Table.Name(0) == "path"
 }
-
-// row adds a row after the last row of the document's folder, and returns its phase. The
-// default phase is the neighbor's, so the fix isn't safe.
-func (w *rowWriter) row(d *corpus.Document, phase string) (*diag.Fix, string) {
-	table := w.manifest.Tables[len(w.manifest.Tables)-1]
-	at := table.Span
-	since := ""
-	for dir := path.Dir(d.Path); ; dir = path.Dir(dir) {
-		row := w.last[dir]
-		if dir == "." && d.Kind == corpus.KindFirstPrinciples && w.domain != nil {
-			row = w.domain // the first domain of its collection
-		}
-		if row != nil {
-			table = row.Table
-			at = row.Span
-			since = row.SinceText
-			break
-		}
-		if dir == "." {
-			break
-		}
-	}
-	since = cmp.Or(frontMatterText(d, "since"), phase, since)
-	values := map[string]string{
-		"path":   "`" + d.Path + "`",
-		"title":  cellMarkdown(d),
-		"since":  since,
-		"status": statusComplete,
-	}
-	var text strings.Builder
-	text.WriteString("\n|")
-	for _, cell := range table.Header {
-		fmt.Fprintf(&text, " %s |", values[strings.ToLower(strings.TrimSpace(cell.Prose.Text))])
-	}
-	edit := diag.Edit{File: w.manifest.Document.File, Span: point(at.End), Text: text.String()}
-	return &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}}, since
-}
-
-const statusComplete = "complete"
 
 func manifestStaleStatus(p *check.Pass) {
 	m := p.Corpus.Manifest
@@ -215,7 +171,7 @@ func manifestStaleStatus(p *check.Pass) {
 		return
 	}
 	for _, row := range m.Rows {
-		if row.Exists && row.StatusCell != nil && row.Status != statusComplete {
+		if row.IsSubject && row.Exists && row.StatusCell != nil && row.Status != corpus.StatusComplete {
 			p.Report(staleStatus(m, row))
 		}
 	}
@@ -228,8 +184,8 @@ func staleStatus(m *corpus.Manifest, row *corpus.ManifestRow) *diag.Diagnostic {
 		found.Say("%s exists, but has no status", row.Path)
 	}
 	isUnwritten := row.Status == "" || row.Status == "planned"
-	safe := isUnwritten && !containsMarkup(found.File, row.StatusCell)
-	return fillCell(found, row.StatusCell, statusComplete).SafeIf(safe)
+	safe := isUnwritten && row.InPathColumn() && !containsMarkup(found.File, row.StatusCell)
+	return fillCell(found, row.StatusCell, corpus.StatusComplete).SafeIf(safe)
 }
 
 var sameDashes = strings.NewReplacer("—", "-", "–", "-")
@@ -247,33 +203,10 @@ func manifestTitleMismatch(p *check.Pass, row *corpus.ManifestRow, d *corpus.Doc
 		SafeIf(keepsWords && !containsMarkup(found.File, row.TitleCell)))
 }
 
-// isTitle reports whether a document has a title, in its front matter or as a heading.
+// isTitle reports whether a document has a title, in its front matter or as a heading. The title may leave out a
+// suffix such as " — First Principles".
 func isTitle(d *corpus.Document, title string) bool {
-	return plaintext.OneLine(title) == plaintext.OneLine(d.Title) ||
+	short, _, _ := strings.Cut(plaintext.OneLine(d.Title), " — ")
+	return plaintext.OneLine(title) == plaintext.OneLine(d.Title) || plaintext.OneLine(title) == short ||
 		slices.ContainsFunc(d.Sections, func(s *parse.Section) bool { return s.Level == 1 && s.Text == title })
-}
-
-func manifestUnlistedDocument(p *check.Pass) {
-	m := ReadableManifest(p.Corpus)
-	if m == nil {
-		return
-	}
-	rows := newRowWriter(m)
-	for _, d := range p.Corpus.Documents {
-		if d.Row != nil || !mustBeListed(p.Corpus, d) {
-			continue
-		}
-		found := diag.At(d.File, TitleSpan(d), d.Path).About(d.Path).Say("%s doesn't list %s", m.Document.Path, d.Path).
-			Help("add a row for the document").With(relatedTitle(m.Document, "the manifest"))
-		found.Fix, _ = rows.row(d, "")
-		switch domain := d.Domain; {
-		case domain == nil:
-		case d == domain.First:
-			found.Target = domain.Path
-			found.Help("add a row for each document in the domain “%s”", domain.Name)
-		case domain.First.Row == nil:
-			continue // one finding for the whole domain
-		}
-		p.Report(found)
-	}
 }

@@ -1,59 +1,140 @@
 package rules
 
 import (
-	"slices"
+	"cmp"
+	"fmt"
+	"path"
+	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/xslices"
+	"atelier/internal/check"
 	"atelier/internal/corpus"
 )
 
-// MissingManifestRows returns the edits that add all unlisted documents to a new manifest. Each
-// domain follows the domains that it refers to, unless they form a cycle.
-func MissingManifestRows(c *corpus.Corpus) []diag.Edit {
+// isUnlisted reports whether the manifest must list a document, but doesn't.
+func isUnlisted(c *corpus.Corpus, d *corpus.Document) bool {
+	isGuide := d.Kind == corpus.KindGuide && !strings.EqualFold(path.Base(d.Path), "README.md")
+	mustBeListed := hasRules(d) || isGuide || d.Kind == corpus.KindCore
+	return mustBeListed && d.Row == nil && c.InCollection(d.Path) && !d.Imported()
+}
+
+func manifestUnlistedDocument(p *check.Pass) {
+	c := p.Corpus
+	m := ReadableManifest(c)
+	if m == nil {
+		return
+	}
+	rows := newRowWriter(m)
+	for _, d := range c.Documents {
+		if !isUnlisted(c, d) {
+			continue
+		}
+		found := diag.At(d.File, TitleSpan(d), d.Path).About(d.Path).Say("%s doesn't list %s", m.Document.Path, d.Path).
+			Help("add the document to the manifest").With(relatedTitle(m.Document, "the manifest"))
+		missing := []*corpus.Document{d}
+		switch domain := d.Domain; {
+		case domain == nil:
+		case d == domain.First:
+			found.Target = domain.Path
+			found.Help("add the domain “%s” to the manifest, with each of its documents", domain.Name)
+			missing = xslices.Filter(domain.Documents, func(d *corpus.Document) bool { return isUnlisted(c, d) })
+		case domain.First.Row == nil:
+			continue // one finding for the whole domain
+		}
+		if edit, ok := rows.insert(missing); ok {
+			found.Fix = &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}, AddsLines: true}
+			if len(missing) > 1 {
+				found.Fix.Title = fmt.Sprintf("add its %d rows to the manifest", len(missing))
+			}
+		}
+		p.Report(found)
+	}
+}
+
+// MissingManifestRows returns the edits that add the unlisted ones of some documents to the manifest. It leaves
+// out a document whose neighbors aren't in a table with a Path column.
+func MissingManifestRows(c *corpus.Corpus, documents ...*corpus.Document) []diag.Edit {
 	m := ReadableManifest(c)
 	if m == nil {
 		return nil
 	}
 	rows := newRowWriter(m)
 	var edits []diag.Edit
-	for _, d := range dependencyOrder(c) {
-		if d.Row != nil || !mustBeListed(c, d) {
+	for _, d := range documents {
+		if !isUnlisted(c, d) {
 			continue
 		}
-		fix, _ := rows.row(d, "")
-		edit := fix.Edits[0]
-		if d.Domain != nil && rows.domain != nil {
-			edit.Span = point(rows.domain.Span.End)
+		if edit, ok := rows.insert([]*corpus.Document{d}); ok {
+			edits = append(edits, edit)
 		}
-		edits = diag.AppendInsertion(edits, edit)
 	}
-	return edits
+	return diag.JoinInsertions(edits)
 }
 
-// dependencyOrder returns the documents of the domains in topological order, and then the others.
-func dependencyOrder(c *corpus.Corpus) []*corpus.Document {
-	var order []*corpus.Document
-	visited := map[*corpus.Domain]bool{}
-	var visit func(*corpus.Domain)
-	visit = func(domain *corpus.Domain) {
-		if domain == nil || visited[domain] {
-			return
+// rowWriter writes rows for documents that a manifest lacks.
+type rowWriter struct {
+	manifest *corpus.Manifest
+	// last has the last row for each folder, including its subfolders.
+	last map[string]*corpus.ManifestRow
+	// domain is the last row of a document that defines principles.
+	domain *corpus.ManifestRow
+}
+
+func newRowWriter(m *corpus.Manifest) *rowWriter {
+	w := &rowWriter{manifest: m, last: map[string]*corpus.ManifestRow{}}
+	for _, row := range m.Names {
+		if m.RowOf(row.Path) != row {
+			continue
 		}
-		visited[domain] = true
-		for _, d := range domain.Documents {
-			for _, target := range d.Targets() {
-				visit(target.Domain)
+		if row.Defines != "" {
+			w.domain = row
+		}
+		for dir := path.Dir(row.Path); ; dir = path.Dir(dir) {
+			w.last[dir] = row
+			if dir == "." || dir == "/" {
+				break
 			}
 		}
-		order = append(order, domain.Documents...)
 	}
-	for _, domain := range slices.Backward(c.Domains) { // in a cycle, the first domain stays first
-		visit(domain)
-	}
-	for _, d := range c.Documents {
-		if d.Domain == nil {
-			order = append(order, d)
+	return w
+}
+
+// neighbor returns the last row of the nearest folder around a document, or nil if the manifest has no rows.
+func (w *rowWriter) neighbor(d *corpus.Document) *corpus.ManifestRow {
+	for dir := path.Dir(d.Path); dir != "."; dir = path.Dir(dir) {
+		if row := w.last[dir]; row != nil {
+			return row
 		}
 	}
-	return order
+	return cmp.Or(w.domain, w.last["."])
+}
+
+// insert returns the edit that adds rows for documents of one folder after their neighbor. It fails unless that
+// is in a Path column. Only the front matter can give a row a phase.
+func (w *rowWriter) insert(documents []*corpus.Document) (edit diag.Edit, ok bool) {
+	neighbor := w.neighbor(documents[0])
+	if len(w.manifest.Tables) == 0 || (neighbor != nil && !neighbor.InPathColumn()) {
+		return edit, false
+	}
+	table := w.manifest.Tables[len(w.manifest.Tables)-1]
+	after := table.Span
+	if neighbor != nil {
+		table = neighbor.Block.Table
+		after = neighbor.Span
+	}
+	var text strings.Builder
+	for _, d := range documents {
+		values := map[string]string{
+			"path":   "`" + d.Path + "`",
+			"title":  cellMarkdown(d),
+			"since":  cmp.Or(frontMatterText(d, "since"), corpus.NoPhase),
+			"status": corpus.StatusComplete,
+		}
+		text.WriteString("\n|")
+		for i := range table.Header {
+			fmt.Fprintf(&text, " %s |", values[table.Name(i)])
+		}
+	}
+	return diag.Edit{File: w.manifest.Document.File, Span: point(after.End), Text: text.String()}, true
 }

@@ -79,7 +79,8 @@ func placeholderCells(p *check.Pass, d *corpus.Document) {
 		for _, column := range explanationColumns {
 			what := "text for the column “" + column + "”"
 			for _, row := range t.Rows {
-				if cell := t.Cell(row, column); cell != nil && t.Schema.Name != "manifest" { // its titles are copies
+				// The manifest's titles are copies.
+				if cell := t.Cell(row, column); cell != nil && t.Schema.Name != corpus.ManifestSchema {
 					reportPlaceholder(p, d, cell, 0, len(cell.Prose.Text), what)
 				}
 			}

@@ -73,8 +73,6 @@ func (c *tableCell) explain(found *diag.Diagnostic) {
 		}
 	case corpus.ListedDocument:
 		c.explainDocument(found)
-	case corpus.Phase:
-		c.suggest(found, nearestSince(text), true)
 	case corpus.Words:
 		if unknown := unknownWords(text, c.column.Words); len(unknown) == 1 {
 			if near := fuzzy.Nearest(unknown[0], c.column.Words); near != "" {
@@ -126,14 +124,9 @@ func atPrinciple(p *corpus.Principle) diag.Related {
 // explainDocument suggests a document that the manifest doesn't list, and that has the title of the row or a
 // path that differs only in case.
 func (c *tableCell) explainDocument(found *diag.Diagnostic) {
-	listed := corpus.DocumentPath(c.text)
+	listed := c.checks.listedIn[c.Block].Path
 	title := c.table.Text(c.row, "Title")
 	found.Paths = []string{listed}
-	if command := c.checks.createdBy(listed); command != "" {
-		found.Hint = "run " + command + " to create it"
-		found.Tier = diag.TierLinks // the command must be able to run
-		return
-	}
 	d := c.checks.unlisted()[strings.ToLower(listed)]
 	if d == nil && title != "" {
 		d = c.checks.unlisted()[title]
@@ -185,12 +178,11 @@ func (c *tableCell) valid() bool {
 		links := slices.ContainsFunc(c.Prose.Inlines, func(in parse.Inline) bool { return in.Kind == parse.LinkText })
 		return links || c.names(func(*corpus.Reference) bool { return true })
 	case corpus.ListedDocument:
-		exists, folder, _ := c.checks.corpus.Find(corpus.DocumentPath(text))
-		isFile := exists && !folder
-		return text != "" && (isFile || strings.EqualFold(c.table.Text(c.row, "Status"), "planned"))
+		listed := c.checks.listedIn[c.Block]
+		return text != "" && (listed == nil || listed.Exists || listed.Planned) // nil is a folder
 	case corpus.Phase:
 		_, ok := corpus.ParseSince(text)
-		return ok || text == corpus.NoPhase
+		return ok || corpus.IsDash(text)
 	case corpus.Words:
 		return len(unknownWords(text, c.column.Words)) == 0
 	case corpus.RegisterID:
@@ -255,8 +247,6 @@ func (c *tableCell) wrong() string {
 		return "isn't a document"
 	case corpus.ListedDocument:
 		return "doesn't exist"
-	case corpus.Phase:
-		return "isn't a valid milestone and phase"
 	case corpus.Words:
 		return "isn't “" + strings.Join(c.column.Words, "” or “") + "”"
 	case corpus.ViolationID:
@@ -281,7 +271,10 @@ func (c *tableCell) values() []string {
 		}
 		return nil
 	case corpus.ListedDocument:
-		return []string{corpus.DocumentPath(c.text)}
+		if listed := c.checks.listedIn[c.Block]; listed != nil {
+			return []string{listed.Path}
+		}
+		return nil
 	case corpus.RegisterID:
 		if c.valid() {
 			return corpus.IDs(c.Mentions[0])
@@ -302,8 +295,6 @@ func (c *tableCell) defined() bool {
 	switch c.column.Type {
 	case corpus.OwnPrinciple:
 		return c.names(func(ref *corpus.Reference) bool { return ref.Principle != nil && ref.Principle.Trace != nil })
-	case corpus.ListedDocument:
-		return c.checks.corpus.Manifest.RowOf(corpus.DocumentPath(c.text)) != nil
 	case corpus.AntiPatternID:
 		return c.checks.corpus.AntiPattern(c.text) != nil
 	case corpus.RegisterID:

@@ -10,6 +10,7 @@ import (
 	"atelier/internal/base/diag"
 	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -26,15 +27,15 @@ func fromSchema(p *check.Pass, d *corpus.Document) {
 func tableInvalidCell(p *check.Pass, d *corpus.Document) {
 	fromSchema(p, d)
 	placeholderCells(p, d)
+	manifestSinceCells(p, d)
 	eachDomain(circularReasons)(p, d)
 }
 
 // tableChecks compares tables with their schemas.
 type tableChecks struct {
-	corpus    *corpus.Corpus
-	found     map[string][]*diag.Diagnostic // by the name of the rule
-	first     map[uniqueValue]*tableCell    // the first cell with each unique value
-	createdBy func(path string) string      // see [check.Pass.CreatedBy]
+	corpus *corpus.Corpus
+	found  map[string][]*diag.Diagnostic // by the name of the rule
+	first  map[uniqueValue]*tableCell    // the first cell with each unique value
 	*tableTargets
 }
 
@@ -42,6 +43,8 @@ type tableChecks struct {
 type tableTargets struct {
 	// unlisted returns the documents that the manifest doesn't list, by title and by path in lower case.
 	unlisted func() map[string]*corpus.Document
+	// listedIn has the document that each cell in a Path column of the manifest names.
+	listedIn map[*parse.Block]*corpus.ManifestRow
 	// withoutDomain are documents without a domain, by the names of their folders.
 	withoutDomain map[string]*corpus.Document
 	// titled are principles by the path of their domain and their title.
@@ -50,7 +53,6 @@ type tableTargets struct {
 
 func checkTables(p *check.Pass, d *corpus.Document) *tableChecks {
 	t := &tableChecks{
-		createdBy:    p.CreatedBy,
 		corpus:       p.Corpus,
 		tableTargets: check.Shared(p, readTableTargets),
 		found:        map[string][]*diag.Diagnostic{},
@@ -63,8 +65,14 @@ func checkTables(p *check.Pass, d *corpus.Document) *tableChecks {
 func readTableTargets(c *corpus.Corpus) *tableTargets {
 	t := &tableTargets{
 		unlisted:      sync.OnceValue(func() map[string]*corpus.Document { return indexUnlisted(c) }),
+		listedIn:      map[*parse.Block]*corpus.ManifestRow{},
 		withoutDomain: map[string]*corpus.Document{},
 		titled:        map[string]*corpus.Principle{},
+	}
+	if c.Manifest != nil {
+		for _, row := range xslices.Filter(c.Manifest.Names, (*corpus.ManifestRow).InPathColumn) {
+			t.listedIn[row.Block] = row
+		}
 	}
 	for _, d := range c.Domains {
 		for _, p := range d.Principles {
@@ -201,7 +209,8 @@ func (t *tableChecks) reportUnread(d *corpus.Document, s *corpus.Schema) bool {
 // For example, "| Rule | Core | Why |" resembles a trace table, unless its principles already have trace rows.
 func (t *tableChecks) resemblesSchema(table *corpus.Table) bool {
 	s := table.Schema
-	if !t.corpus.IsStrict(table.Document.Path) && s.In == corpus.OutsideDomains {
+	isReadAnyway := s.Report(corpus.MissingTable).Rule == ""
+	if isReadAnyway || (!t.corpus.IsStrict(table.Document.Path) && s.In == corpus.OutsideDomains) {
 		return false
 	}
 	missing := 1
@@ -289,7 +298,7 @@ func (t *tableChecks) allCellsValid(table *corpus.Table, at int, column *corpus.
 			return false
 		}
 		isVersion := column.Type == corpus.Phase && strings.HasPrefix(text, "v") && !strings.Contains(text, " ")
-		if !isVersion {
+		if !isVersion && !corpus.IsDash(text) {
 			values += len(text)
 		}
 	}

@@ -37,8 +37,8 @@ type revision struct {
 	lock *lockfile.Lock
 	// ignoredLinks are links to missing files that git ignores only since the change.
 	ignoredLinks []*corpus.Reference
-	// ordered are the paths of the documents in domains that both manifests list.
-	ordered []string
+	// dated are the paths of the documents in domains that both manifests list, and that have a Since in the base.
+	dated []string
 }
 
 // revisionsOf returns the base and the current revision.
@@ -53,12 +53,12 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	current.files = base.files
 	for _, old := range before.Documents {
 		d := after.Document(old.Path)
-		isListed := before.Manifest.RowOf(old.Path) != nil && after.Manifest.RowOf(old.Path) != nil
+		isListed := old.Row.Dated() && after.Manifest.RowOf(old.Path) != nil
 		if d != nil && isListed && after.FolderOf(d) != "" {
-			base.ordered = append(base.ordered, d.Path)
+			base.dated = append(base.dated, d.Path)
 		}
 	}
-	current.ordered = base.ordered
+	current.dated = base.dated
 	base.domains = map[string]*corpus.Domain{}
 	current.domains = map[string]*corpus.Domain{}
 	for _, old := range before.Domains {
@@ -85,7 +85,7 @@ func describeChecks(r *revision) description {
 		"unchecked files": r.uncheckedFiles(),
 		"unchecked links": r.uncheckedLinks(),
 		"site generators": r.siteGenerators(),
-		"manifest order":  r.manifestOrder(),
+		"manifest phases": r.manifestPhases(),
 		"import source":   r.importSource(),
 		"agent tools":     r.agentTools(),
 	}
@@ -274,15 +274,13 @@ func (r *revision) siteGenerators() *watchedList {
 	return list
 }
 
-// manifestOrder lists each document with the one before it. The order decides which links are back-links.
-func (r *revision) manifestOrder() *watchedList {
-	list := &watchedList{added: "reorders the manifest: %s"}
+// manifestPhases lists the Since of each document, which decides which links are back-links.
+func (r *revision) manifestPhases() *watchedList {
+	list := &watchedList{added: "changes “Since” in the manifest: %s"}
 	m := r.corpus.Manifest
-	rows := xslices.Map(r.ordered, m.RowOf)
-	slices.SortFunc(rows, func(a, b *corpus.ManifestRow) int { return a.Place - b.Place })
-	for i := 1; i < len(rows); i++ {
-		text := rows[i].Path + " now follows " + rows[i-1].Path
-		list.add(text, text, diag.At(m.Document.File, rows[i].Text, ""))
+	for _, row := range xslices.Map(r.dated, m.RowOf) {
+		text := row.Path + " now has " + cmp.Or(row.SinceText, "none")
+		list.add(text, text, diag.At(m.Document.File, row.NameSpan(), ""))
 	}
 	return list
 }

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -74,8 +75,8 @@ func (e *explainer) status(d *corpus.Document) string {
 		return ""
 	}
 	e.shown[location{e.c.Manifest.Document, d.Row.Span}] = true
-	place := at(e.c.Manifest.Document.File, d.Row.Row.Span)
-	return fmt.Sprintf("%s (%s)", joinNonempty(d.Row.SinceText, d.Row.Status), place)
+	place := at(e.c.Manifest.Document.File, d.Row.Span)
+	return fmt.Sprintf("%s (%s)", cmp.Or(joinNonempty(d.Row.SinceText, d.Row.Status), "listed"), place)
 }
 
 // joinNonempty joins the nonempty parts with commas.

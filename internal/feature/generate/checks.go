@@ -23,12 +23,11 @@ var Checks = check.Catalog{
 			Corpus:   generatedMarkers,
 		},
 		{
-			Name:      "generated/stale",
-			Summary:   "a generated block is outdated",
-			Severity:  diag.Error,
-			Tier:      diag.TierGenerated,
-			Corpus:    generatedStale,
-			CreatedBy: generatingCommand,
+			Name:     "generated/stale",
+			Summary:  "a generated block is outdated",
+			Severity: diag.Error,
+			Tier:     diag.TierGenerated,
+			Corpus:   generatedStale,
 		},
 	},
 }

@@ -54,18 +54,6 @@ var Checklists = &Generator{
 
 var generators = []*Generator{Matrix, Checklists}
 
-// UnlistedPages returns the paths of the pages that the manifest lacks. An interrupted run may have
-// created their files already.
-func (g *Generator) UnlistedPages(c *corpus.Corpus) []string {
-	var names []string
-	for _, page := range g.pages {
-		if name := path.Join(g.folder(c.Config), page.Name); c.Manifest != nil && c.Manifest.RowOf(name) == nil {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
 // Changes returns the files that have outdated blocks or are missing.
 func (g *Generator) Changes(c *corpus.Corpus, fsys fs.FS) ([]source.Change, error) {
 	stale := map[*corpus.Document][]*genblock.Block{}

@@ -210,8 +210,8 @@ func (p *Plan) rewriteListedPaths(plain []corpus.PlainPath) {
 		return
 	}
 	if m := p.corpus.Manifest; m != nil {
-		for _, row := range m.Rows {
-			p.rewriteCell(m.Document.File, row.Cells[0], row.Path)
+		for _, row := range m.Names {
+			p.rewriteListedName(row)
 		}
 		for _, row := range m.Acks {
 			p.rewriteCell(m.Document.File, row.Cell("from"), row.From)

@@ -47,8 +47,7 @@ func newTrial(t *testing.T, seed uint64) *trial {
 	tr := &trial{t, m, must(workspace.Open(workspace.Options{Dir: dir})), rand.New(rand.NewPCG(seed, 0))}
 	t.Cleanup(tr.workspace.Close)
 	s := tr.snapshot()
-	changes, _, err := s.AddToManifest(t.Context(), must(generate.Matrix.Changes(s.Corpus(), s.FS())), generate.Matrix.UnlistedPages(s.Corpus())...)
-	must(tr.workspace.Apply(must(changes, err)))
+	must(tr.workspace.Apply(must(generate.Matrix.Changes(s.Corpus(), s.FS()))))
 	return tr
 }
 

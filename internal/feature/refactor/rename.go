@@ -229,9 +229,8 @@ func (p *Plan) renameHeading(d *corpus.Document, anchor, title string) error {
 	}
 	p.headings[s] = title
 	p.add(replaceWords(d.File, s.Block.Prose.Span(0, len(s.Title)), title))
-	if row := d.Row; s.Level == 1 && row != nil && row.TitleCell != nil && row.Title == s.Title {
-		words := row.TitleCell.Prose.Span(0, len(row.TitleCell.Prose.Text))
-		p.add(replaceWords(p.corpus.Manifest.Document.File, words, escapePipes(row.TitleCell, title)))
+	if s.Level == 1 {
+		p.retitleListed(d, s.Title, title)
 	}
 	name := anchorName(d.Path, s.Anchor)
 	p.rows = append(p.rows, corpus.FormerName{Former: name, Now: name})

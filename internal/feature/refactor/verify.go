@@ -28,7 +28,7 @@ func (p *Plan) Verify(after *corpus.Corpus) error {
 			return unreadableTitle(title)
 		}
 	}
-	var broken []Place
+	broken := p.lostListings(after)
 	p.eachDocument(func(d *corpus.Document) {
 		broken = append(broken, p.brokenReferences(d, after.Document(p.newPath(d.Path)))...)
 	})

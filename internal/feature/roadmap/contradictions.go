@@ -43,7 +43,7 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 	for _, row := range m.Rows {
 		delivered := first[row.Path]
 		stated := l.Phase(row.Since)
-		if delivered == nil || rules.SameSince(row.SinceText, delivered.ID) {
+		if delivered == nil || !row.Dated() || rules.SameSince(row.SinceText, delivered.ID) {
 			continue
 		}
 		laterWithoutPhase := !row.Since.HasPhase && row.Since.Compare(delivered.Place) > 0
@@ -54,12 +54,18 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		if row.Since.Compare(delivered.Place) < 0 && (inFolder || len(stated.Deliverables) == 0) {
 			continue // the earlier phase doesn't list its files one by one
 		}
+		if row.Since.Before(delivered.Place) && !p.Corpus.InCollection(row.Path) {
+			continue // later phases extend shared files, such as the matrix
+		}
 		found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).
 			Say("the phase of %s is “%s” in the manifest, but “%s” in the roadmap",
 				row.Path, row.SinceText, delivered.ID).
 			Help("correct the manifest or the roadmap").
 			See(l.Roadmap.File, spans[delivery{delivered, row.Path}], "the deliverable")
 		found.Tier = diag.TierLinks // it explains other findings about the order
+		if row.Unphased() && row.InPathColumn() {
+			found.Suggest("use the phase from the roadmap", found.Span, delivered.ID)
+		}
 		p.Report(found)
 	}
 }
@@ -80,7 +86,7 @@ func undeliveredDocuments(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		phase := l.Phase(row.Since)
 		dir := path.Dir(row.Path)
 		omitted := row.Exists && p.Corpus.InCollection(row.Path) && !listed[row.Path] && !listed[dir]
-		if omitted && phase != nil && folders[[2]string{phase.ID, dir}] {
+		if omitted && row.Dated() && phase != nil && folders[[2]string{phase.ID, dir}] {
 			found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).
 				See(l.Roadmap.File, phase.NumberSpan, "the phase")
 			found.Severity = diag.Warning

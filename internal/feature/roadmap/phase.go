@@ -140,18 +140,3 @@ func textSpan(cell *parse.Block) source.Span {
 	start := strings.Index(cell.Prose.Text, text)
 	return cell.Prose.Span(start, start+len(text))
 }
-
-// OpenPhase returns the id of the first phase that isn't complete, which is the phase of a new document.
-// It is [corpus.NoPhase] if all are complete, and "" without a roadmap.
-func OpenPhase(c *corpus.Corpus) string {
-	phases := Read(c).Phases
-	if len(phases) == 0 {
-		return ""
-	}
-	for _, p := range phases {
-		if !p.Done() {
-			return p.ID
-		}
-	}
-	return corpus.NoPhase
-}

@@ -143,7 +143,7 @@ func principleOf(d *corpus.Domain, id string) (*corpus.Principle, error) {
 	return nil, fmt.Errorf("%s has no principle %q%s", d.Name, id, fuzzy.DidYouMean(id, names))
 }
 
-// lacksRow reports whether the corpus has a manifest that doesn't list a path.
+// lacksRow reports whether the manifest has a table of paths, but doesn't list a path.
 func lacksRow(c *corpus.Corpus, name string) bool {
-	return c.Manifest != nil && c.Manifest.RowOf(name) == nil
+	return c.Manifest != nil && len(c.Manifest.Tables) > 0 && c.Manifest.RowOf(name) == nil
 }

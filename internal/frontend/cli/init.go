@@ -95,7 +95,7 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 		return err
 	}
 	if len(rows) > 0 {
-		o.note("listed your documents in %s; make sure that the oldest come first", rows[0].Path)
+		o.note("listed your documents in %s", rows[0].Path)
 	}
 	if top, folder := workspace.RepositoryOf(dir); folder != "" && scaffold.HasCI(os.DirFS(top)) {
 		o.warn("this is a separate corpus; make sure that your CI job also runs atelier check -C %s",

@@ -15,8 +15,7 @@ func newMatrix(a *app) *cobra.Command {
 		Long: `Updates the principles matrix and the coverage tables. atelier changes only the
 text between the atelier:begin and atelier:end markers.
 
-If a table isn't in any file yet, atelier creates its file and adds the file to
-the manifest.`,
+If a table isn't in any file yet, atelier creates its file.`,
 		Example: `  atelier matrix
   atelier matrix --check     # for CI: fail if a table is outdated`,
 		Args:        cobra.NoArgs,

@@ -104,14 +104,14 @@ func (a *app) addDocument(ctx context.Context, s *workspace.Snapshot, file sourc
 	if err != nil {
 		return err
 	}
-	changes, notes, err := s.AddToManifest(ctx, changes, file.Path)
+	changes, note, err := s.AddToManifest(ctx, changes, file.Path)
 	if err != nil {
 		return err
 	}
 	if dryRun {
 		return a.printDiff(s.Workspace().PrefixFrom(""), changes...)
 	}
-	if err := a.applyListed(s, changes, notes); err != nil {
+	if err := a.applyListed(s, changes, note); err != nil {
 		return err
 	}
 	a.note("to see what is left to write, run atelier check %s%s", file.Path, workspace.RootFlag(a.root))

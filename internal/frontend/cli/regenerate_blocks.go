@@ -44,14 +44,10 @@ func (o *generateOptions) run(ctx context.Context, _ []string) error {
 	if o.check {
 		return cmp.Or(o.print(diffText(prefix, changes)), o.outdated(len(changes)))
 	}
-	changes, notes, err := s.AddToManifest(ctx, changes, o.generator.UnlistedPages(s.Corpus())...)
-	if err != nil {
-		return err
-	}
 	if o.dryRun {
 		return o.printDiff(prefix, changes...)
 	}
-	return o.applyListed(s, changes, notes)
+	return o.applyListed(s, changes, "")
 }
 
 // checkInputs fails if the source of the blocks has errors that aren't in the baseline.

@@ -15,8 +15,7 @@ func newReviewUpdate(a *app) *cobra.Command {
 		Long: `Updates the checklist for coding agents and the checklist for people. atelier
 changes only the text between the atelier:begin and atelier:end markers.
 
-If a checklist isn't in any file yet, atelier creates its file and adds the file
-to the manifest.`,
+If a checklist isn't in any file yet, atelier creates its file.`,
 		Example: `  atelier review update
   atelier review update --check     # for CI: fail if a checklist is outdated`,
 		Annotations: map[string]string{exitOne: "--check found an outdated block, or the source of a block has errors"},

@@ -19,16 +19,17 @@ func (a *app) apply(w *workspace.Workspace, changes []source.Change) error {
 	return err
 }
 
-// applyListed writes the result of [workspace.Snapshot.AddToManifest].
-func (a *app) applyListed(s *workspace.Snapshot, changes []source.Change, manifestNotes []string) error {
+// applyListed writes changes. If they are the result of [workspace.Snapshot.AddToManifest], it prints its note.
+func (a *app) applyListed(s *workspace.Snapshot, changes []source.Change, manifestNote string) error {
 	s.RecoverWrites()
 	applied, err := s.Workspace().Apply(changes)
 	for _, c := range applied {
-		if c.Path == s.Corpus().Config.Manifest && len(manifestNotes) > 0 {
-			a.notes(manifestNotes)
-		} else {
+		if c.Path != s.Corpus().Config.Manifest || manifestNote == "" {
 			a.note("wrote %s", c.Path)
 		}
+	}
+	if err == nil && manifestNote != "" {
+		a.note("%s", manifestNote)
 	}
 	return err
 }

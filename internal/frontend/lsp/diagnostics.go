@@ -65,6 +65,9 @@ func (r *root) toDiagnostic(d *diag.Diagnostic) protocol.Diagnostic {
 	if d.Hint != "" {
 		message += "\nhelp: " + plaintext.SafeLine(d.Hint)
 	}
+	for _, line := range d.Snippet {
+		message += "\n" + plaintext.SafeLine(line)
+	}
 	out := protocol.Diagnostic{
 		Range:    toRange(d.File, d.Span),
 		Severity: severities[d.Severity],

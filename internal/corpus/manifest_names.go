@@ -1,0 +1,298 @@
+package corpus
+
+import (
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+
+	"atelier/internal/base/config"
+	"atelier/internal/base/source"
+	"atelier/internal/parse"
+)
+
+// This file finds the names in the manifest's table rows and list items. The section "The manifest" of
+// docs/format.md defines them.
+
+// readNames sets Names and Tables.
+func (m *Manifest) readNames(c *Corpus) {
+	d := m.Document
+	for _, t := range d.Tables {
+		schema := d.Schema(t)
+		if t.Generated || (schema != nil && schema.Name != ManifestSchema) {
+			continue
+		}
+		if t.HasColumn("path") {
+			m.Tables = append(m.Tables, t)
+		}
+		for _, row := range t.Rows {
+			m.Names = append(m.Names, c.namesInRow(row)...)
+		}
+	}
+	for _, item := range d.Items {
+		if item.Block == nil || item.Block.Generated {
+			continue
+		}
+		if r := c.nameStarting(item.Block); r != nil {
+			r.Span = item.Block.Span
+			r.IsSubject = true
+			m.Names = append(m.Names, r)
+		}
+	}
+	slices.SortStableFunc(m.Names, func(a, b *ManifestRow) int { return a.Span.Start - b.Span.Start })
+	for _, r := range m.Names {
+		r.Exists = c.isFile(r.Path)
+	}
+}
+
+func (c *Corpus) isFile(name string) bool {
+	exists, folder, _ := c.tree.Find(name)
+	return exists && !folder
+}
+
+// namesInRow returns what a table row lists. Its subject is the Path cell, or else the first cell that is a name.
+func (c *Corpus) namesInRow(row *parse.Row) []*ManifestRow {
+	var names []*ManifestRow
+	cells := nameCells(row)
+	folder := ""
+	for _, cell := range cells {
+		if listed := c.namesInFolder(cell, folder); listed != nil {
+			names = append(names, listed...)
+			continue
+		}
+		r := c.nameAt(cell, parse.Range{End: len(cell.Prose.Text)})
+		if r == nil {
+			if folder == "" {
+				folder = c.folderNamed(cell)
+			}
+			continue
+		}
+		// In "| billing | domains/billing/fees.md |", the row is about the document.
+		narrows := len(names) == 1 && names[0].Form == ByDomain && r.Form == ByPath && path.Dir(r.Path) == folder
+		if narrows {
+			names[0].IsSubject = false
+		}
+		if len(names) == 0 || narrows {
+			r.IsSubject = true
+			folder = path.Dir(r.Path)
+		}
+		names = append(names, r)
+	}
+	for _, r := range names {
+		r.readColumns(row)
+	}
+	return names
+}
+
+// nameCells returns the cells of a row that may have names, starting with the Path cell.
+func nameCells(row *parse.Row) []*parse.Block {
+	var cells []*parse.Block
+	pathCell := row.Cell("path")
+	if pathCell != nil {
+		cells = append(cells, pathCell)
+	}
+	for i, cell := range row.Cells {
+		column := row.Table.Name(i)
+		describes := column == "since" || column == "status" || (column == "title" && i > 0)
+		if column != "path" && !describes {
+			cells = append(cells, cell)
+		}
+	}
+	return cells
+}
+
+// readColumns reads the optional columns of a table row.
+func (r *ManifestRow) readColumns(row *parse.Row) {
+	text := func(cell *parse.Block) string {
+		if cell == nil {
+			return ""
+		}
+		return strings.TrimSpace(cell.Prose.Text)
+	}
+	r.Span = row.Span
+	if title := row.Cell("title"); r.IsSubject && title != r.Block {
+		r.TitleCell = title
+		r.Title = text(title)
+	}
+	r.SinceCell = row.Cell("since")
+	r.SinceText = text(r.SinceCell)
+	if since, ok := ParseSince(r.SinceText); ok {
+		r.Since = since
+		r.dated = true
+	} else if IsDash(r.SinceText) {
+		r.Since = afterAll
+		r.dated = true
+	}
+	r.StatusCell = row.Cell("status")
+	r.Status = strings.ToLower(text(r.StatusCell))
+	if strings.IndexAny(r.Status, "✓✔✅☑") == 0 {
+		r.Status = StatusComplete
+	}
+	r.Planned = r.Status == "planned"
+}
+
+// nameAt returns the document that a range of a block names, or nil. A path doesn't have to exist.
+func (c *Corpus) nameAt(b *parse.Block, at parse.Range) *ManifestRow {
+	r := &ManifestRow{Block: b, Name: at, Link: linkAround(b, at)}
+	text := strings.TrimSpace(r.NameText())
+	if target := c.linkedPath(r.Link); target != "" {
+		r.Path = c.documentAt(target)
+		if r.Path == "" && source.IsMarkdown(target) {
+			r.Path = target
+		}
+		if r.Path != "" {
+			return r
+		}
+	}
+	r.Path = c.documentAt(text)
+	if r.Path != "" && strings.ContainsAny(text, "/.") {
+		return r
+	}
+	if d := c.principlesNamed(text); d != nil {
+		r.Path = d.Path
+		r.Form = ByDomain
+		return r
+	}
+	if r.Path == "" && c.folderNamed(b) == "" && (r.InPathColumn() || c.looksLikePath(text)) {
+		r.Path = DocumentPath(text)
+		if strings.HasSuffix(text, "/") {
+			r.Path = config.PrinciplesOf(path.Clean(text))
+		}
+		return r
+	}
+	if r.Path != "" && r.InPathColumn() {
+		return r
+	}
+	return nil
+}
+
+// principlesNamed returns the principles of the domain with a name, or the core document, or nil.
+func (c *Corpus) principlesNamed(name string) *Document {
+	if d := c.DomainCalled(name); d != nil && !d.Selected() {
+		return d.First
+	}
+	if c.Core != nil && c.namesCore(strings.ToLower(name)) {
+		return c.Core
+	}
+	return nil
+}
+
+// linkAround returns the link whose text is a range of a block, or nil.
+func linkAround(b *parse.Block, at parse.Range) *parse.Link {
+	if text, ok := b.Prose.InLink(at.Start); ok && text.End >= at.End {
+		return text.Link
+	}
+	return nil
+}
+
+// linkedPath returns the path from the root that a link of the manifest points to, or "".
+func (c *Corpus) linkedPath(l *parse.Link) string {
+	if l == nil {
+		return ""
+	}
+	u, err := url.Parse(l.Destination)
+	switch {
+	case err != nil || u.Scheme != "" || u.Host != "" || u.Path == "":
+		return ""
+	case path.IsAbs(u.Path):
+		return path.Clean(u.Path[1:])
+	}
+	return path.Join(path.Dir(c.Config.Manifest), u.Path)
+}
+
+// documentAt returns the existing document for a path, or "". A domain's folder means its principles, and the path
+// may start with the name of a domain.
+func (c *Corpus) documentAt(text string) string {
+	name := DocumentPath(text)
+	if c.isFile(name) && !strings.HasSuffix(text, "/") {
+		return name
+	}
+	if first := config.PrinciplesOf(strings.TrimSuffix(name, ".md")); text != "" && c.isFile(first) {
+		return first
+	}
+	domain, rest, _ := strings.Cut(name, "/")
+	if d := c.domainName[domain]; d != nil && c.isFile(path.Join(d.Path, rest)) {
+		return path.Join(d.Path, rest)
+	}
+	return ""
+}
+
+// looksLikePath reports whether a text can only mean a document or a domain of the corpus.
+func (c *Corpus) looksLikePath(text string) bool {
+	root, rest, _ := strings.Cut(text, "/")
+	isMarkdown := source.IsMarkdown(text) || path.Ext(text) == ""
+	return rest != "" && slices.Contains(c.roots, root) && isMarkdown && !strings.ContainsAny(text, " ,*{<…")
+}
+
+// folderNamed returns the existing folder whose path is the whole text of a block, or "".
+func (c *Corpus) folderNamed(b *parse.Block) string {
+	text := strings.TrimSpace(b.Prose.Text)
+	if _, isFolder, _ := c.tree.Find(path.Clean(text)); !isFolder || !strings.Contains(text, "/") {
+		return ""
+	}
+	return path.Clean(text)
+}
+
+// namesInFolder reads a cell such as "queues, streams". It returns nil unless each name is one word, and at least
+// one of them is a document of the folder. A name may also be a whole path.
+func (c *Corpus) namesInFolder(cell *parse.Block, folder string) []*ManifestRow {
+	if folder == "" {
+		return nil
+	}
+	var names []*ManifestRow
+	hasDocument := false
+	start := 0
+	for part := range strings.SplitSeq(cell.Prose.Text, ",") {
+		word := strings.TrimSpace(part)
+		at := parse.Range{Start: start + strings.Index(part, word)}
+		at.End = at.Start + len(word)
+		start += len(part) + len(",")
+		if word == "" {
+			continue
+		}
+		if strings.Contains(word, " ") {
+			return nil
+		}
+		r := &ManifestRow{Block: cell, Name: at, Form: ByFileName, Link: linkAround(cell, at)}
+		r.Path = DocumentPath(path.Join(folder, word))
+		if c.isFile(r.Path) {
+			hasDocument = true
+		} else if whole := c.nameAt(cell, at); whole != nil && whole.Form == ByPath {
+			r.Path = whole.Path
+			hasDocument = hasDocument || len(word) < len(strings.TrimSpace(cell.Prose.Text))
+		}
+		names = append(names, r)
+	}
+	if !hasDocument {
+		return nil
+	}
+	return names
+}
+
+// maxItemNameWords limits the words of the name that starts a list item.
+const maxItemNameWords = 8
+
+// nameStarting returns the document that the start of a list item names, or nil. The longest name wins.
+func (c *Corpus) nameStarting(b *parse.Block) (found *ManifestRow) {
+	if link, ok := b.Prose.InLink(0); ok {
+		return c.nameAt(b, parse.Range{End: link.End})
+	}
+	if code, ok := b.Prose.InCode(0); ok {
+		return c.nameAt(b, code)
+	}
+	text := b.Prose.Text
+	end := 0
+	for range maxItemNameWords {
+		word, _, more := strings.Cut(text[end:], " ")
+		end += len(word)
+		name := strings.TrimRight(text[:end], ",:;.")
+		if r := c.nameAt(b, parse.Range{End: len(name)}); r != nil {
+			found = r
+		}
+		if !more {
+			break
+		}
+		end += len(" ")
+	}
+	return found
+}
