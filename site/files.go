@@ -65,7 +65,7 @@ func (s *Site) themeAssets() []string {
 }
 
 func (s *Site) searchIndex() *search.Index {
-	return indexer.Index(s.catalog, indexer.Options{Synonyms: s.options.Synonyms, StripClass: s.pages.StripClass})
+	return indexer.Index(s.catalog, s.options.Synonyms)
 }
 
 // searchFiles writes the search index and its client.

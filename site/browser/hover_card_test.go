@@ -36,7 +36,6 @@ func TestCardOnHover(t *testing.T) {
 	b.point(reference)
 	b.await(card + `?.textContent.includes("Heights are Measured from One Datum")`)
 	b.check("it states the rule", card+`.textContent.includes("A height without its datum is a number.")`)
-	b.check("it names the core", card+`.querySelector(".strip").ariaLabel === "C1 Correctness"`)
 	b.check("it is on the screen", `(() => { const r = `+card+`.getBoundingClientRect(); return r.left >= 0 && r.right <= innerWidth && r.top >= 0 && r.bottom <= innerHeight; })()`)
 	b.point(".card b")
 	// Without the mouse over it, the card would close after 200 ms.

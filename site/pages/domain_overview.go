@@ -30,7 +30,6 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 	for _, p := range d.Principles {
 		r := principleRow(url, p, fmt.Sprint(p.Number))
 		r.Below = catalog.Brief(p.Lead().Text)
-		r.Strip = s.strip(p)
 		out.Principles = append(out.Principles, r)
 	}
 	return out

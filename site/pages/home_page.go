@@ -43,7 +43,6 @@ type homePage struct {
 type chain struct {
 	Core, Rule, Broken, Kept row
 	Name                     string
-	Strip                    strip
 }
 
 type coreShare struct {
@@ -130,7 +129,6 @@ func (s *builder) homeChain() *chain {
 	c := &chain{
 		Rule:   principleRow("", p, ""),
 		Name:   idIn(nil, p),
-		Strip:  s.strip(p),
 		Broken: broken,
 	}
 	c.Rule.Below = catalog.Brief(p.Lead().Text)

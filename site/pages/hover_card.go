@@ -11,11 +11,7 @@ import (
 
 // card returns the data attributes for a principle's hover card.
 func (s *plan) card(p *corpus.Principle) []markup.Attribute {
-	return s.cachedCard(p, func() []markup.Attribute {
-		cells := s.strip(p)
-		card := newCard(idIn(nil, p), p.Title, p.Lead().Text)
-		return append(card, markup.Attr("data-cells", cells.Class), markup.Attr("data-cores", cells.Label))
-	})
+	return s.cachedCard(p, func() []markup.Attribute { return newCard(idIn(nil, p), p.Title, p.Lead().Text) })
 }
 
 // coreCard returns the card of a core principle. If no document defines it, the card counts its principles.

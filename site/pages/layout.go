@@ -25,7 +25,6 @@ type row struct {
 	Number, Count, Below string
 	// Reason explains why the entry is listed. Class is a CSS class.
 	Reason, Class string
-	Strip         strip
 	// Card has the attributes for the hover card; see [plan.card].
 	Card    template.HTMLAttr
 	Current bool

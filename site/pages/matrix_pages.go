@@ -287,3 +287,11 @@ func (s *builder) gaps(page string) (out groups[row]) {
 	}
 	return out
 }
+
+// cellClass returns "p" for the primary core principle of a principle, and "o" for the others.
+func cellClass(i int) string {
+	if i == 0 {
+		return "p"
+	}
+	return "o"
+}

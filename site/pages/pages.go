@@ -132,6 +132,3 @@ func (s *Set) Write(w io.Writer, p Page) error {
 
 // WriteMissing renders the 404 page for a site that is served at /.
 func (s *Set) WriteMissing(w io.Writer) error { return s.builder.missing("/", w) }
-
-// StripClass returns the CSS classes that draw the core principles behind a principle, or "".
-func (s *Set) StripClass(p *corpus.Principle) string { return s.builder.strip(p).Class }

@@ -41,8 +41,8 @@ type Unit struct {
 	Kind Kind
 	// URL is relative to the unit's page, such as "", "#fragment", or "p4.html".
 	URL string
-	// Label is the title of the result, and Excerpt is the start of its text. Note is the strip of a principle,
-	// the domain of an anti-pattern, or the id of a violation.
+	// Label is the title of the result, and Excerpt is the start of its text. Note is the domain of an
+	// anti-pattern, or the id of a violation.
 	Label, Excerpt, Note string
 	// Topic is the same for a principle and for the units that apply or break it. It can be "".
 	Topic string

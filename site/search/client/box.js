@@ -90,8 +90,6 @@ function entry(r, words) {
     make("a", { href: root + r.url }, ...marked(titleOf(r), words)),
     make("span", { class: "where" }, placeOf(r)),
   );
-  if (r.strip)
-    head.append(make("span", { class: "strip " + r.strip, role: "img", "aria-label": r.strip.replace(/[po]/g, "C") }));
   let li = make("li", {}, make("i", { class: "kind " + kinds[r.kind], "aria-hidden": "true" }), head);
   if (r.excerpt) li.append(make("p", {}, ...excerpt(r.excerpt, words)));
   return li;
@@ -143,8 +141,7 @@ function attach(form) {
       list.replaceChildren(...some.slice(0, shown).map((r) => entry(r, found.highlighted)));
       status.textContent = query[1] ? said(query, found) : "";
     } catch (_) {
-      if (mine === turn)
-        status.textContent = "A part of the index can't be loaded. Reload the page to try again.";
+      if (mine === turn) status.textContent = "A part of the index can't be loaded. Reload the page to try again.";
     }
     status.hidden = !status.textContent;
   }

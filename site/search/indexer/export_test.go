@@ -8,6 +8,6 @@ import (
 
 // Units returns the units of a document, for the tests in package indexer_test.
 func Units(c *catalog.Catalog, d *corpus.Document) []*search.Unit {
-	s := &indexer{Catalog: c, stripClass: func(*corpus.Principle) string { return "" }}
+	s := &indexer{Catalog: c}
 	return s.documentUnits(d)
 }

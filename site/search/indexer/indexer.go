@@ -21,24 +21,15 @@ import (
 // The maximum lengths of a violation's label and of an excerpt. Results show the part around the match.
 const labelBytes, excerptBytes = 200, 400
 
-// Options configure an index.
-type Options struct {
-	// Synonyms maps search terms to additional synonyms.
-	Synonyms map[string][]string
-	// StripClass returns the CSS classes that draw the core principles next to a principle in the results.
-	StripClass func(*corpus.Principle) string
-}
-
 // An indexer reads the documents of one site.
 type indexer struct {
 	*catalog.Catalog
-	stripClass func(*corpus.Principle) string
 }
 
-// Index returns the search index of all documents.
-func Index(c *catalog.Catalog, o Options) *search.Index {
-	s := &indexer{Catalog: c, stripClass: o.StripClass}
-	index := search.New(o.Synonyms)
+// Index returns the search index of all documents. synonyms maps search terms to additional synonyms.
+func Index(c *catalog.Catalog, synonyms map[string][]string) *search.Index {
+	s := &indexer{Catalog: c}
+	index := search.New(synonyms)
 	for _, d := range c.ReadingOrder() {
 		if d.Visibility() == corpus.Unsearched {
 			continue
@@ -159,7 +150,6 @@ func (b *unitBuilder) define(u *search.Unit, sec *parse.Section) {
 				u.Label = p.ID() + " " + p.Title
 				u.Title = p.Title
 				u.URL = p.Anchor() + ".html"
-				u.Note = b.s.stripClass(p)
 				u.Topic = routes.PrinciplePage(p)
 				u.IDs = []string{p.ID(), d.Short + "/" + p.ID(), d.Name + "/" + p.ID(), d.Path + "/" + p.ID()}
 				if trace := p.Trace; trace != nil {

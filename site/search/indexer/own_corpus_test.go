@@ -18,7 +18,6 @@ import (
 	"atelier/internal/base/longtest"
 	"atelier/internal/corpus"
 	"atelier/site/catalog"
-	"atelier/site/pages"
 	"atelier/site/search"
 	"atelier/site/search/indexer"
 	"atelier/site/search/searchtest"
@@ -55,8 +54,7 @@ func own() fs.FS { return os.DirFS("../../..") }
 
 // indexOf returns the search index that the site of a corpus has.
 func indexOf(c *corpus.Corpus) *search.Index {
-	contents := catalog.New(c, catalog.Options{})
-	return indexer.Index(contents, indexer.Options{StripClass: pages.New(contents, pages.Options{}).StripClass})
+	return indexer.Index(catalog.New(c, catalog.Options{}), nil)
 }
 
 // A judgement lists the URLs that answer a query. * is a wildcard.

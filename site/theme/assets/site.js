@@ -433,16 +433,14 @@
       card = document.createElement("div");
       card.className = "card";
       card.setAttribute("role", "status");
-      const { id, name, rule, cells, cores } = a.dataset;
-      const add = (tag, cls, text, to = card) => {
+      const { id, name, rule } = a.dataset;
+      const add = (tag, cls, text) => {
         const el = document.createElement(tag);
         el.className = cls;
         el.textContent = text;
-        to.append(el);
-        return el;
+        card.append(el);
       };
-      const top = add("p", "", id);
-      if (cells) Object.assign(add("span", `strip ${cells}`, "", top), { role: "img", ariaLabel: cores });
+      add("p", "", id);
       add("b", "", name);
       if (rule) add("p", "serif", rule);
       document.body.append(card);
