@@ -1,11 +1,14 @@
 package pages
 
 import (
+	"cmp"
 	"fmt"
-	"strings"
+	"regexp"
+	"slices"
 
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
+	"atelier/internal/parse"
 	"atelier/site/catalog"
 )
 
@@ -21,11 +24,9 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 	if len(d.Principles) == 1 {
 		out.Heading = "The principle"
 	}
-	for _, doc := range d.Documents {
-		if doc != d.First {
-			guide := row{Text: s.NameIn(doc), URL: s.documentLink(url, doc), Below: subjectOf(doc)}
-			out.Documents = append(out.Documents, guide)
-		}
+	for _, doc := range guidesOf(d) {
+		guide := row{Text: s.NameIn(doc), URL: s.documentLink(url, doc), Below: subjectOf(doc)}
+		out.Documents = append(out.Documents, guide)
 	}
 	for _, p := range d.Principles {
 		r := principleRow(url, p, fmt.Sprint(p.Number))
@@ -35,13 +36,50 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 	return out
 }
 
-// subjectOf names the principles that a guide applies. For a guide without any, it returns its description.
+// subjectOf names the main sections of a guide, without the list of violations. For a guide without sections, it
+// returns its description.
 func subjectOf(d *corpus.Document) string {
-	titles := xslices.Map(d.Applied(), func(p *corpus.Principle) string { return p.Title })
-	if len(titles) == 0 {
-		return catalog.Summary(d)
+	const few = 6
+	listsViolations := map[*parse.Section]bool{}
+	for _, t := range d.ViolationTables {
+		listsViolations[t.Section] = true
 	}
-	return catalog.Brief(strings.Join(titles, " · "))
+	var titles []string
+	for _, sec := range d.Sections {
+		if sec.Level == 2 && !listsViolations[sec] && !sec.Block.Generated {
+			titles = append(titles, sectionNumber.ReplaceAllString(sec.Title, ""))
+		}
+	}
+	return cmp.Or(firstFew(titles, few), catalog.Summary(d))
+}
+
+var sectionNumber = regexp.MustCompile(`^\d+\. `)
+
+// describeDomain returns the first sentence of a domain's introduction. Without one, it counts the principles, and
+// names the guides, or the sections that have the selected rules.
+func (s *plan) describeDomain(d *corpus.Domain) string {
+	const few = 4
+	summary := catalog.Summary(d.First)
+	if summary != "" && !d.Selected() {
+		return summary
+	}
+	label := "Guides"
+	parts := xslices.Map(guidesOf(d), s.NameIn)
+	if d.Selected() {
+		label = "Sections"
+		captions := xslices.Map(d.Principles, (*corpus.Principle).Caption)
+		parts = slices.Compact(slices.DeleteFunc(captions, func(caption string) bool { return caption == "" }))
+	}
+	size := count(len(d.Principles), "principle")
+	if len(parts) == 0 {
+		return size
+	}
+	return size + ". " + label + ": " + firstFew(parts, few)
+}
+
+// guidesOf returns the documents of a domain that apply its principles.
+func guidesOf(d *corpus.Domain) []*corpus.Document {
+	return xslices.Filter(d.Documents, func(doc *corpus.Document) bool { return doc != d.First })
 }
 
 // onlyDomain returns the domain of a corpus that has exactly one, or else nil.

@@ -293,19 +293,13 @@ func (s *plan) largestDomains() []*corpus.Domain {
 	return xslices.Filter(s.Corpus.Domains, func(d *corpus.Domain) bool { return slices.Contains(largest, d) })
 }
 
-// domainRow links to a domain, with a sentence about it. If it has none, the row names its first principles.
+// domainRow links to a domain, with a sentence about it.
 func (s *builder) domainRow(d *corpus.Domain, url string) row {
-	titles := xslices.Map(d.Principles, func(p *corpus.Principle) string { return p.Title })
-	below := cmp.Or(catalog.Summary(d.First), firstFew(titles))
-	if d.Selected() {
-		below = count(len(titles), "principle") + ": " + firstFew(titles[:min(len(titles), 2)])
-	}
-	return row{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d), Below: below}
+	return row{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d), Below: s.describeDomain(d)}
 }
 
 // firstFew joins the first names of a list, and counts the others: "A · B · C · 4 more".
-func firstFew(names []string) string {
-	const few = 3
+func firstFew(names []string, few int) string {
 	if len(names) > few+1 {
 		names = append(names[:few:few], fmt.Sprint(len(names)-few, " more"))
 	}

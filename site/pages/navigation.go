@@ -84,7 +84,8 @@ func (s *builder) homeContents() []homeGroup {
 func (s *builder) nodeTile(n *nav.Node, from string) row {
 	tile := s.nodeLink(n.First(), from)
 	tile.Text = s.nodeLabel(n)
-	tile.Below = firstFew(xslices.Map(n.Children, s.nodeLabel))
+	const few = 3
+	tile.Below = firstFew(xslices.Map(n.Children, s.nodeLabel), few)
 	if tile.Below == "" && n.Document != nil {
 		tile.Below = catalog.Summary(n.Document)
 	}
