@@ -147,6 +147,8 @@ type Principle struct {
 	Trace *Trace
 	// InProse lists the core principles that its text says it derives from.
 	InProse []int
+	// Form is the value of "each" that selected the rule, such as "h2" or "item", or else "".
+	Form string
 	// HasWrittenID means that the author gave a selected rule its id. Other ids change with the title.
 	HasWrittenID bool
 	idIsName     bool // no other domain has the id, and it has a prefix

@@ -251,6 +251,7 @@ func (s *selection) withoutRepeats(d *Document, rules []selectedRule) []selected
 func (d *Document) addSelected(rule selectedRule) {
 	p := &Principle{Domain: rule.domain, Document: d, Definition: &rule.Definition, HasWrittenID: rule.HasID}
 	p.Introduction = rule.Introduction
+	p.Form = rule.selector.Each
 	p.Domain.Principles = append(p.Domain.Principles, p)
 	p.Number = len(p.Domain.Principles)
 	d.Selected = append(d.Selected, p)

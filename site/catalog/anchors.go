@@ -22,12 +22,13 @@ type Heading struct {
 // addedIDs has the ids that the site adds to a document's rows and headings.
 type addedIDs struct {
 	rows     map[int]string // of rows that other pages link to, by offset
+	blocks   map[int]string // of the paragraphs and cells that start a rule, by offset
 	sections map[source.Span]Heading
 	given    map[string]bool
 }
 
 func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
-	out := &addedIDs{map[int]string{}, map[source.Span]Heading{}, map[string]bool{}}
+	out := &addedIDs{map[int]string{}, map[int]string{}, map[source.Span]Heading{}, map[string]bool{}}
 	given := out.given
 	for _, sec := range d.Sections {
 		if sec.CustomID != "" {
@@ -67,8 +68,10 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 		}
 	}
 	for _, p := range d.Selected {
-		if p.Section.Level > 0 { // the heading keeps its anchors
+		if routes.HasPage(p) { // the heading keeps its anchors
 			out.sections[p.Section.Span] = Heading{Page: routes.PrinciplePage(p)}
+		} else if id := routes.RuleID(p); id != "" {
+			out.blocks[p.Section.Block.Span.Start] = id
 		}
 	}
 	if d.Kind == corpus.KindFirstPrinciples {
@@ -105,6 +108,11 @@ func (s *Catalog) RowID(d *corpus.Document, start int) string {
 		return "" // it isn't published
 	}
 	return s.identified[d]().rows[start]
+}
+
+// BlockID returns the id of the paragraph or cell whose text starts at an offset, or "".
+func (s *Catalog) BlockID(d *corpus.Document, start int) string {
+	return s.identified[d]().blocks[start]
 }
 
 // HeadingAnchor returns the id of a heading: its short anchor if it has one, or else GitHub's.

@@ -31,7 +31,7 @@ func (s *exporter) model(w io.Writer) error {
 		urls.Documents[d.Path] = routes.EscapePath(s.DocumentURL(d))
 	}
 	for _, p := range s.Principles {
-		urls.Principles[s.Corpus.DomainKey(p.Domain)+" "+p.ID()] = routes.EscapePath(routes.PrinciplePage(p))
+		urls.Principles[s.Corpus.DomainKey(p.Domain)+" "+p.ID()] = s.PrincipleLink("", p)
 	}
 	for _, core := range s.Corpus.Cores {
 		urls.Cores[core.ID()] = routes.EscapePath(routes.CorePage(core))

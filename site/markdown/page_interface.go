@@ -28,6 +28,8 @@ type Page interface {
 	// Passages returns the parts in which to show the paragraph that starts at an offset, or nil to show it whole.
 	Passages(start int) []Passage
 
+	// BlockID returns the id of the paragraph or table cell whose text starts at an offset, or "".
+	BlockID(start int) string
 	// RowID returns the id of the table row whose line starts at an offset, or "".
 	RowID(line int) string
 	// ListsViolations reports whether the table whose first line starts at an offset has violations.

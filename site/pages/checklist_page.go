@@ -132,7 +132,7 @@ func (s *builder) principleCheck(v *reviewPage, p *review.Principle) check {
 	d := p.Document
 	out := s.newCheck(v, textWithCode(p.Title, p.TitleCode), p.Mistakes)
 	out.Citation = p.Citation
-	out.URL = routes.Relative(v.url, routes.PrinciplePage(p.Principle), "")
+	out.URL = s.PrincipleLink(v.url, p.Principle)
 	out.Source = s.checkSource(d, p.TitleSpan.Start)
 	out.Lead = textWithCode(p.Lead.Text, p.Lead.Code)
 	if p.Lead.Continuation.Len() > 0 {

@@ -76,7 +76,7 @@ func (s *builder) derivedRules(v *corePage, core *corpus.Core, url string) {
 	for _, p := range s.Corpus.DerivedFrom(core) {
 		r := row{
 			Text:   catalog.Brief(p.Title),
-			URL:    routes.Relative(url, routes.PrinciplePage(p), ""),
+			URL:    s.PrincipleLink(url, p),
 			Below:  catalog.Brief(p.Lead().Text),
 			Reason: p.Reason(core.Number),
 			Class:  "o",

@@ -183,7 +183,7 @@ func (s *builder) header(v *documentPage, d *corpus.Document, url string) {
 				out = append(out, row{
 					Text:   catalog.Brief(p.Title),
 					Number: p.ID(),
-					URL:    routes.Relative(url, routes.PrinciplePage(p), ""),
+					URL:    s.PrincipleLink(url, p),
 					Card:   markup.Attributes(s.card(p)),
 				})
 			}

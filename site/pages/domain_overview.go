@@ -29,7 +29,7 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 		out.Documents = append(out.Documents, guide)
 	}
 	for _, p := range d.Principles {
-		r := principleRow(url, p, fmt.Sprint(p.Number))
+		r := s.principleRow(url, p, fmt.Sprint(p.Number))
 		r.Below = catalog.Brief(p.Lead().Text)
 		out.Principles = append(out.Principles, r)
 	}

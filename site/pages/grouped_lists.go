@@ -41,8 +41,8 @@ func (s *plan) documentLink(from string, d *corpus.Document) string {
 }
 
 // principleRow links to a principle, and shows a number before its title.
-func principleRow(from string, p *corpus.Principle, number string) row {
-	return row{Text: catalog.Brief(p.Title), Number: number, URL: routes.Relative(from, routes.PrinciplePage(p), "")}
+func (s *plan) principleRow(from string, p *corpus.Principle, number string) row {
+	return row{Text: catalog.Brief(p.Title), Number: number, URL: s.PrincipleLink(from, p)}
 }
 
 // idIn returns the id of a principle as a page of a domain shows it: "P4", or "Messaging P4" in other domains.

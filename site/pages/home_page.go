@@ -127,7 +127,7 @@ func (s *builder) homeChain() *chain {
 		return nil
 	}
 	c := &chain{
-		Rule:   principleRow("", p, ""),
+		Rule:   s.principleRow("", p, ""),
 		Name:   idIn(nil, p),
 		Broken: broken,
 	}

@@ -339,17 +339,17 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 		}
 	}
 	if rules {
-		out.Rules = sideRules(d, url, 0)
+		out.Rules = s.sideRules(d, url, 0)
 	}
 	return out
 }
 
 // sideRules returns the sidebar's links to the principles of a domain, around the one with an index.
-func sideRules(d *corpus.Domain, url string, index int) []row {
+func (s *plan) sideRules(d *corpus.Domain, url string, index int) []row {
 	var out []row
 	for _, p := range around(d.Principles, index) {
-		page := routes.PrinciplePage(p)
-		link := routes.Relative(url, page, "")
+		page, _ := s.Routes.Principle(p)
+		link := s.PrincipleLink(url, p)
 		out = append(out, row{Text: sideTitle(p), Number: sideNumber(p), URL: link, Current: page == url})
 	}
 	return out

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"atelier/internal/corpus"
+	"atelier/site/catalog"
 	"atelier/site/routes"
 )
 
@@ -16,8 +17,8 @@ func (s *builder) contentPages() []Page {
 	}
 	for _, d := range s.Corpus.Domains {
 		for i, p := range d.Principles {
-			if p.IsDuplicate() {
-				continue // a duplicate, which the check reports
+			if !catalog.HasOwnPage(p) {
+				continue
 			}
 			out = append(out, Page{
 				URL:    routes.PrinciplePage(p),

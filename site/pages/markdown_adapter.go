@@ -148,6 +148,9 @@ func (p *placement) writeNoteLink(w *markup.Writer, ref *corpus.Reference, url s
 	}
 }
 
+// BlockID implements [markdown.Page].
+func (p *placement) BlockID(start int) string { return p.s.BlockID(p.doc, start) }
+
 // RowID implements [markdown.Page].
 func (p *placement) RowID(line int) string { return p.s.RowID(p.doc, line) }
 

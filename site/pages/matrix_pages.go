@@ -141,7 +141,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 		}
 		g := group[matrixRule]{ID: "A-in-" + routes.DomainSlug(s.Corpus, d), Title: catalog.DomainTitle(d)}
 		for _, p := range d.Principles {
-			r := matrixRule{row: principleRow(page, p, fmt.Sprint(p.Number)), Cells: make([]string, len(t.Columns))}
+			r := matrixRule{row: s.principleRow(page, p, fmt.Sprint(p.Number)), Cells: make([]string, len(t.Columns))}
 			for i, n := range p.CoreNumbers() {
 				at := slices.IndexFunc(t.Columns, func(c row) bool { return c.Number == fmt.Sprintf("C%d", n) })
 				if at >= 0 {
@@ -282,7 +282,7 @@ func (s *builder) gaps(page string) (out groups[row]) {
 			}
 			text := s.titleFrom(d, d.Domain) + ": " + catalog.Brief(p.Title)
 			out.add("sections", "Principles that a document applies but has no section for",
-				row{Text: text, URL: routes.Relative(page, routes.PrinciplePage(p), "")})
+				row{Text: text, URL: s.PrincipleLink(page, p)})
 		}
 	}
 	return out

@@ -49,7 +49,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Description = plaintext.Shorten(p.Lead().Text, 160)
 	v.Crumbs = []row{{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d)}, {Text: p.ID()}}
 	v.Side = s.domainSide(d, url, false)
-	v.Side.Rules = sideRules(d, url, index)
+	v.Side.Rules = s.sideRules(d, url, index)
 	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
 	v.Print = routes.Relative(url, routes.PrintPage(d), "")
 	v.Checklist = s.checklistLink(url, d)
@@ -68,10 +68,10 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 		s.asSelectedRule(v, p)
 	}
 	if index > 0 {
-		v.Previous = principleRow(url, d.Principles[index-1], "")
+		v.Previous = s.principleRow(url, d.Principles[index-1], "")
 	}
 	if index+1 < len(d.Principles) {
-		v.Next = principleRow(url, d.Principles[index+1], "")
+		v.Next = s.principleRow(url, d.Principles[index+1], "")
 	}
 	return v
 }
@@ -241,7 +241,7 @@ func (s *builder) buildsOn(p *corpus.Principle, url string) []row {
 		if other := ref.Principle; other != nil && other.Domain != p.Domain && !named[other] {
 			named[other] = true
 			name := catalog.DomainTitle(other.Domain) + " " + other.ID()
-			out = append(out, row{Text: name, URL: routes.Relative(url, routes.PrinciplePage(other), "")})
+			out = append(out, row{Text: name, URL: s.PrincipleLink(url, other)})
 		}
 	}
 	return out

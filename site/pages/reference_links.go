@@ -184,7 +184,8 @@ func (s *builder) target(ref *corpus.Reference) (page, fragment string, ok bool)
 	case ref.Status != corpus.Resolved || ref.Problem == corpus.NotPublished:
 		return "", "", false
 	case ref.Principle != nil:
-		return routes.PrinciplePage(ref.Principle), "", true
+		page, fragment = s.Routes.Principle(ref.Principle)
+		return page, fragment, true
 	case ref.Core != nil:
 		return routes.CorePage(ref.Core), "", true
 	case ref.Asset:

@@ -49,7 +49,7 @@ func (s *builder) ruleList(d *corpus.Domain) view {
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Title != caption {
 			v.Groups = append(v.Groups, group[row]{ID: fmt.Sprint("A-", n+1), Title: caption})
 		}
-		r := principleRow(url, p, catalog.ShownID(p))
+		r := s.principleRow(url, p, catalog.ShownID(p))
 		r.Below = catalog.Brief(p.Lead().Text)
 		last := &v.Groups[len(v.Groups)-1]
 		last.Entries = append(last.Entries, r)
@@ -70,14 +70,15 @@ func (s *builder) asSelectedRule(v *principlePage, p *corpus.Principle) {
 	v.Crumbs[1].Text = cmp.Or(catalog.ShownID(p), catalog.Brief(p.Caption()), "Principle")
 }
 
-// rulesLink returns the link from a document to the pages of its selected rules, or nil.
+// rulesLink returns the link from a document to the page or the list of its selected rules, or nil.
 func (s *builder) rulesLink(d *corpus.Document, url string) *row {
-	switch len(d.Selected) {
-	case 0:
+	switch {
+	case len(d.Selected) == 0:
 		return nil
-	case 1:
-		link := routes.Relative(url, routes.PrinciplePage(d.Selected[0]), "")
-		return &row{Text: "Open the page of its principle", URL: link}
+	case len(d.Selected) > 1:
+		return &row{Text: "List its " + count(len(d.Selected), "principle"), URL: s.domainLink(url, d.Domain)}
+	case routes.HasPage(d.Selected[0]):
+		return &row{Text: "Open the page of its principle", URL: s.PrincipleLink(url, d.Selected[0])}
 	}
-	return &row{Text: "List its " + count(len(d.Selected), "principle"), URL: s.domainLink(url, d.Domain)}
+	return &row{Text: "List all principles of " + catalog.DomainTitle(d.Domain), URL: s.domainLink(url, d.Domain)}
 }

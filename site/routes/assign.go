@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
@@ -89,6 +90,17 @@ func Assign(c *corpus.Corpus) *Table {
 // Document returns the page of a document.
 func (t *Table) Document(d *corpus.Document) string { return t.documents[d] }
 
+// Principle returns the place of a principle: its page, or else its place in its document.
+func (t *Table) Principle(p *corpus.Principle) (page, fragment string) {
+	switch {
+	case HasPage(p):
+		return PrinciplePage(p), ""
+	case p.Form == "file":
+		return t.documents[p.Document], ""
+	}
+	return t.documents[p.Document], cmp.Or(RuleID(p), p.Section.Anchor)
+}
+
 // Markdown returns the URL of a document's Markdown copy. The copy of a home page stays in its folder, because
 // its links are relative.
 func (t *Table) Markdown(d *corpus.Document) string {
@@ -161,7 +173,7 @@ func (t *Table) reserve(c *corpus.Corpus) {
 		} else {
 			t.claim(PrintPage(d), "the domain's print page")
 		}
-		for _, p := range d.Principles {
+		for _, p := range xslices.Filter(d.Principles, HasPage) {
 			withMarkdown(PrinciplePage(p), "the page for "+p.Name())
 		}
 	}

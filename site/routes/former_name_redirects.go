@@ -98,7 +98,8 @@ func (t *Table) successorPage(c *corpus.Corpus, now corpus.Name, last *corpus.Fo
 	case now.IsZero():
 		return FormerPage{Retired: last}
 	case p != nil:
-		return FormerPage{Target: PrinciplePage(p)}
+		page, _ := t.Principle(p)
+		return FormerPage{Target: page}
 	}
 	return FormerPage{Target: cmp.Or(t.documents[c.Document(now.Path)], HomePage)}
 }

@@ -109,8 +109,26 @@ func hasIndex(c *corpus.Corpus, folder string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return c.Document(path.Join(folder, name)) != nil })
 }
 
-// PrinciplePage returns the page of a principle. Selected rules have their own folder, because their ids may be
-// the names of the documents around them.
+// HasPage reports whether a principle has a page of its own. A list item, a paragraph, a row, or a whole file has
+// none, because that page would only repeat it.
+func HasPage(p *corpus.Principle) bool {
+	return !slices.Contains([]string{"item", "paragraph", "row", "file"}, p.Form)
+}
+
+// RuleID returns the id that the site gives to the text of a rule that is a list item, a paragraph, or a row. For
+// other principles, it returns "".
+func RuleID(p *corpus.Principle) string {
+	switch {
+	case HasPage(p), p.Form == "file", p.Section.Block.InHTML:
+		return ""
+	case p.Domain != p.Document.Domain: // ids are unique only within a domain
+		return "A-rule-" + p.Domain.Name + "/" + p.Anchor()
+	}
+	return "A-rule-" + p.Anchor()
+}
+
+// PrinciplePage returns the page of a principle that has one. To link to any principle, use [Table.Principle].
+// Selected rules have their own folder, because their ids may be the names of the documents around them.
 func PrinciplePage(p *corpus.Principle) string {
 	if !p.Domain.Selected() {
 		return path.Join(PublicPath(p.Domain.Path), p.Anchor()+".html")

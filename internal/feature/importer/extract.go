@@ -264,7 +264,8 @@ func (e *extractor) recordOmitted() {
 			omit(document.Path, pages.Document(document))
 		}
 		for _, p := range d.Principles {
-			omit(p.Name(), routes.PrinciplePage(p))
+			page, _ := pages.Principle(p)
+			omit(p.Name(), page)
 		}
 	}
 	for _, a := range c.AntiPatterns {

@@ -55,10 +55,12 @@ func RepositoryLinks(repository, folder string) Links {
 	return func(p *corpus.Principle) string { return strings.TrimSuffix(repository, "/") + "/blob/HEAD/" + file(p) }
 }
 
-// SiteLinks links to the pages of the site at a URL.
-func SiteLinks(site string) Links {
+// SiteLinks links to the pages of a corpus's site at a URL.
+func SiteLinks(c *corpus.Corpus, site string) Links {
+	pages := routes.Assign(c)
 	return func(p *corpus.Principle) string {
-		return strings.TrimSuffix(site, "/") + "/" + destination(routes.PrinciplePage(p))
+		page, fragment := pages.Principle(p)
+		return strings.TrimSuffix(site, "/") + "/" + strings.TrimSuffix(destination(page)+"#"+fragment, "#")
 	}
 }
 

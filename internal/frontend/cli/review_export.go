@@ -116,7 +116,7 @@ func (o *reviewExportOptions) links(s *workspace.Snapshot) review.Links {
 	case site.Repository != "" && (forPullRequest || w.IsRemote()):
 		return review.RepositoryLinks(site.Repository, w.RepositoryPrefix())
 	case site.BaseURL != "" && w.IsRemote():
-		return review.SiteLinks(site.BaseURL)
+		return review.SiteLinks(s.Corpus(), site.BaseURL)
 	case forPullRequest && server != "" && name != "":
 		return review.RepositoryLinks(server+"/"+name, w.RepositoryPrefix())
 	case forPullRequest:

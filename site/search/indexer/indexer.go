@@ -150,7 +150,7 @@ func (b *unitBuilder) define(u *search.Unit, sec *parse.Section) {
 				u.Label = p.ID() + " " + p.Title
 				u.Title = p.Title
 				u.URL = p.Anchor() + ".html"
-				u.Topic = routes.PrinciplePage(p)
+				u.Topic = topicOf(p)
 				u.IDs = []string{p.ID(), d.Short + "/" + p.ID(), d.Name + "/" + p.ID(), d.Path + "/" + p.ID()}
 				if trace := p.Trace; trace != nil {
 					b.quiet[trace.Row.Cells[0]] = true
@@ -297,7 +297,7 @@ func (b *unitBuilder) violation(v *corpus.Violation) search.Unit {
 func (b *unitBuilder) topic(principles []*parse.Mention) string {
 	for _, m := range principles {
 		if ref := b.doc.Reference(m); ref != nil && ref.Principle != nil {
-			return routes.PrinciplePage(ref.Principle)
+			return topicOf(ref.Principle)
 		}
 	}
 	return ""
@@ -422,3 +422,6 @@ func (b *unitBuilder) text() {
 		u.Body = strings.Join(append(in, u.Body), "\n")
 	}
 }
+
+// topicOf returns the search topic of a principle.
+func topicOf(p *corpus.Principle) string { return p.Domain.Path + " " + p.ID() }

@@ -6,11 +6,11 @@ import (
 
 	"atelier/internal/base/plaintext"
 	"atelier/site/catalog"
-	"atelier/site/routes"
 	"atelier/site/search"
 )
 
-// selectedRules gives each selected rule a unit that links to its page. The unit of a heading becomes that of its rule.
+// selectedRules gives each selected rule a unit that links to its place. The unit of a heading becomes that of its
+// rule.
 func (b *unitBuilder) selectedRules() {
 	for _, p := range b.doc.Selected {
 		u := b.bySection[p.Section]
@@ -21,8 +21,8 @@ func (b *unitBuilder) selectedRules() {
 		// The client shows the first word as the id, after the name of the domain.
 		u.Label = cmp.Or(catalog.ShownID(p), "principle") + " " + plaintext.Shorten(p.Title, labelBytes)
 		u.Title = p.Title
-		u.Topic = routes.PrinciplePage(p)
-		u.URL = routes.Relative(b.s.DocumentURL(b.doc), u.Topic, "")
+		u.Topic = topicOf(p)
+		u.URL = b.s.PrincipleLink(b.s.DocumentURL(b.doc), p)
 		if p.HasWrittenID {
 			u.IDs = []string{p.ID(), p.Domain.Name + "/" + p.ID()}
 		}
