@@ -36,7 +36,7 @@ x
 		},
 	} {
 		files := BuildWith(t, fsys, site.Options{Repository: repository, Folder: "sub/"})
-		page := PageOf(t, files, "domains/a/first-principles.html")
+		page := PageOf(t, files, "domains/a/p1.html")
 		var got []string
 		for _, p := range Find(page, "p", "", "") {
 			if text := TextOf(p); len(text) > 4 && text[:4] == "See " {

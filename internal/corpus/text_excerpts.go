@@ -54,21 +54,41 @@ func (d *Document) StatementText(def *parse.Definition) string {
 	return d.TextIn(def.Statement, InTrace, InViolation)
 }
 
-// Markdown returns the text of a principle as it is written. It leaves out comments, and any trace or violation
-// table that follows the text. It has the footnotes and link definitions that the text uses, wherever they are
-// written, and not those of other text. Its links are relative to the document.
-func (p *Principle) Markdown() string {
+// otherTables returns the trace and violation tables below the heading of a principle. They are about the whole
+// domain, so they aren't part of its text.
+func (p *Principle) otherTables() []source.Span {
 	d := p.Document
-	missing, omitted := d.LabelDefinitions(p.Section.Block.Span, p.Statement)
+	var spans []source.Span
 	first := sort.Search(len(d.Tables), func(i int) bool { return d.Tables[i].Span.Start >= p.Statement.Start })
 	for _, t := range d.Tables[first:] {
 		if !p.Statement.Contains(t.Span.Start) {
 			break
 		}
 		if role := d.roleOf(t); role == InTrace || role == InViolation {
-			omitted = append(omitted, t.Span)
+			spans = append(spans, t.Span)
 		}
 	}
+	return spans
+}
+
+// TextSpans returns the parts of a principle's statement around any trace or violation tables, in order.
+func (p *Principle) TextSpans() []source.Span {
+	var spans []source.Span
+	rest := p.Statement
+	for _, table := range p.otherTables() {
+		spans = append(spans, source.Span{Start: rest.Start, End: table.Start})
+		rest.Start = min(table.End, rest.End)
+	}
+	return append(spans, rest)
+}
+
+// Markdown returns the text of a principle as it is written. It leaves out comments, and any trace or violation
+// table that follows the text. It has the footnotes and link definitions that the text uses, wherever they are
+// written, and not those of other text. Its links are relative to the document.
+func (p *Principle) Markdown() string {
+	d := p.Document
+	missing, omitted := d.LabelDefinitions(p.Section.Block.Span, p.Statement)
+	omitted = append(omitted, p.otherTables()...)
 	slices.SortFunc(omitted, func(a, b source.Span) int { return a.Start - b.Start })
 
 	var kept strings.Builder

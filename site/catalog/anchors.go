@@ -17,6 +17,8 @@ type Heading struct {
 	Short string
 	// Page is the URL of the principle or core principle that the heading defines, or "".
 	Page string
+	// Principle is set if the heading defines a principle of the format. Then only its page has the whole text.
+	Principle *corpus.Principle
 }
 
 // addedIDs has the ids that the site adds to a document's rows and headings.
@@ -80,7 +82,7 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 				row(p.Trace.Span, "trace-"+p.Anchor())
 			}
 			if !p.IsDuplicate() {
-				section(p.Section, Heading{p.Anchor(), routes.PrinciplePage(p)})
+				section(p.Section, Heading{Short: p.Anchor(), Page: routes.PrinciplePage(p), Principle: p})
 			}
 		}
 	}
@@ -95,7 +97,7 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 	if d == s.Corpus.Core {
 		for _, core := range s.Corpus.Cores {
 			if s.Corpus.CoreByNumber(core.Number) == core {
-				section(core.Section, Heading{core.Anchor(), routes.CorePage(core)})
+				section(core.Section, Heading{Short: core.Anchor(), Page: routes.CorePage(core)})
 			}
 		}
 	}

@@ -17,7 +17,11 @@ import (
 func (r *renderer) blocks(parent ast.Node) {
 	r.contain(func() {
 		for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
-			n = r.block(n)
+			if parent == r.tree && r.isOmitted(n) {
+				n = r.omit(n)
+			} else {
+				n = r.block(n)
+			}
 		}
 	})
 }
@@ -119,7 +123,12 @@ func (r *renderer) heading(n *ast.Heading) {
 		return // an empty heading
 	}
 	start := n.Lines().At(0).Start
-	tag := r.headingTag(r.levels[start])
+	level := r.levels[start]
+	if r.isAbridged {
+		level = min(level, r.lastLevel+1) // the heading above may be omitted
+	}
+	r.lastLevel = level
+	tag := r.headingTag(level)
 	sec := r.sections[start]
 	if sec == nil || !r.ownPage {
 		r.out.Start(tag)
@@ -130,12 +139,18 @@ func (r *renderer) heading(n *ast.Heading) {
 	if sec == r.title {
 		return
 	}
-	if isTopLevel := n.Parent() == r.tree && len(r.elements) == 0; isTopLevel && !r.inSections {
+	isTopLevel := n.Parent() == r.tree && len(r.elements) == 0
+	if isTopLevel && !r.inSections {
 		r.introductionEnd = len(r.out.HTML())
 	}
 	r.inSections = true
 	id := r.page.HeadingID(sec)
-	r.out.Start(tag, r.id(id))
+	abridgment := r.page.Abridgment(sec)
+	var class string
+	if abridgment != nil {
+		class = "abridged"
+	}
+	r.out.Start(tag, r.id(id), markup.Class(class))
 	if id != sec.Anchor {
 		r.out.Element("span", "", r.id(sec.Anchor))
 	}
@@ -145,10 +160,14 @@ func (r *renderer) heading(n *ast.Heading) {
 	if sec.CustomID != id && r.ownsCustomID(sec) {
 		r.out.Element("span", "", r.id(sec.CustomID))
 	}
-	r.headingText(n, sec)
-	label := markup.Attr("aria-label", "Link to this section")
-	r.out.Element("a", "#", markup.Class("anchor"), markup.Attr("href", "#"+id), label)
-	r.endBlock(tag)
+	if abridgment == nil {
+		r.headingText(n, sec)
+		label := markup.Attr("aria-label", "Link to this section")
+		r.out.Element("a", "#", markup.Class("anchor"), markup.Attr("href", "#"+id), label)
+		r.endBlock(tag)
+	} else {
+		r.abridgedHeading(n, sec, tag, abridgment, isTopLevel)
+	}
 	r.out.Append(r.page.MarginNote(sec))
 }
 
@@ -285,6 +304,9 @@ func (r *renderer) htmlBlock(n *ast.HTMLBlock) ast.Node {
 		r.out.Append(content)
 		var last ast.Node = n
 		for next := n.NextSibling(); next != nil && nodeStart(next) < g.Span.End; next = next.NextSibling() {
+			if next.Kind() == extast.KindFootnoteList {
+				break // it comes last, wherever the notes are written
+			}
 			last = next
 			if next.Kind() == ast.KindHeading {
 				r.omit(next)

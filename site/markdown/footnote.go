@@ -27,10 +27,13 @@ func (r *renderer) footnotes(n ast.Node) {
 func (r *renderer) footnoteLink(n *extast.FootnoteLink) {
 	number := strconv.Itoa(n.Index)
 	r.out.Start("sup")
-	if r.ownPage {
+	switch {
+	case r.ownPage:
 		href := markup.Attr("href", "#"+footnoteID(n.Index))
 		r.out.Element("a", number, href, r.id(footnoteLinkID(n.Index, n.RefIndex)))
-	} else {
+	case r.excerpt.Len() > 0 && r.inLink == 0:
+		r.out.Element("a", number, markup.Attr("href", r.page.OwnURL(footnoteID(n.Index))))
+	default:
 		r.out.Text(number)
 	}
 	r.out.End("sup")

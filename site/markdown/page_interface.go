@@ -15,6 +15,8 @@ type Page interface {
 	Link(*parse.Link) Target
 	// AllowsURL reports whether the page may link to an absolute URL.
 	AllowsURL(url string) bool
+	// OwnURL returns the link to an id on the page of the document itself.
+	OwnURL(fragment string) string
 	// References returns the references that overlap a range, sorted by offset.
 	References(start, end int) []*Reference
 
@@ -22,6 +24,8 @@ type Page interface {
 	HeadingID(*parse.Section) string
 	// FormerIDs returns the ids that a heading had before it was renamed.
 	FormerIDs(*parse.Section) []string
+	// Abridgment returns what the document's own page shows of a section, or nil to show it whole.
+	Abridgment(*parse.Section) *Abridgment
 	// MarginNote returns the block to show after a heading, or "".
 	MarginNote(*parse.Section) template.HTML
 
@@ -41,6 +45,16 @@ type Page interface {
 	Generated(name string) (content template.HTML, ok bool)
 	// CodeBlock returns the HTML of a code block. The language and the title may be empty.
 	CodeBlock(language, title, code string) template.HTML
+}
+
+// An Abridgment replaces the text of a section with a summary, because another page has that text.
+type Abridgment struct {
+	// URL is that page. The heading links to it.
+	URL string
+	// Summary is inline content, or "".
+	Summary template.HTML
+	// Omitted are the excerpts that the other page shows, in order.
+	Omitted []source.Span
 }
 
 // A Passage is a part of a paragraph that is shown as a paragraph of its own. It ends where the next one starts.

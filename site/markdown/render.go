@@ -29,19 +29,27 @@ type renderer struct {
 	elements []element  // the stack of open raw HTML
 	outer    int        // how many of the elements are outside the current container
 
-	inSections      bool // a heading other than the title has been written
+	inSections      bool // a heading has been written after the title and the abridged sections
+	isAbridged      bool // a section has been abridged
+	lastLevel       int  // of the last heading that was written
 	introductionEnd int  // the offset of that heading in out, or 0
 	// excerpt is the span of [Document.Excerpt], or else empty.
 	excerpt source.Span
+	// omitted has the rest of the text that the last [Abridgment] leaves out.
+	omitted []source.Span
 	// If ids isn't nil, it collects the ids that are written.
 	ids *[]string
 }
 
 // Article renders the document for its own page, with ids but without the title. If header isn't nil, its block
 // quote is omitted too. The result is split before the first heading, unless that heading is inside another element.
+// If sections are abridged, it is split after the last of them instead.
 func (d *Document) Article(page Page, header *parse.Header) (introduction, sections template.HTML) {
 	r := &renderer{Document: d, page: page, ownPage: true, header: header}
 	text := r.whole()
+	if r.isAbridged && !r.inSections {
+		return text, ""
+	}
 	return text[:r.introductionEnd], text[r.introductionEnd:]
 }
 
@@ -81,18 +89,6 @@ func (r *renderer) id(value string) markup.Attribute {
 		*r.ids = append(*r.ids, value)
 	}
 	return markup.Attr("id", value)
-}
-
-// omit writes only the ids of a block, so that links into it still lead to its place. It returns the last node that
-// it consumed.
-func (r *renderer) omit(n ast.Node) ast.Node {
-	var ids []string
-	unseen := &renderer{Document: r.Document, page: r.page, ownPage: r.ownPage, ids: &ids}
-	n = unseen.block(n)
-	for _, id := range ids {
-		r.out.Element("span", "", r.id(id))
-	}
-	return n
 }
 
 // firstLeaf returns the first block in n that has a source position.

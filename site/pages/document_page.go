@@ -20,7 +20,7 @@ import (
 	"atelier/site/routes"
 )
 
-// documentPage is the page of a document. A domain's overview also lists its documents and principles.
+// documentPage is the page of a document. A domain's overview abridges its principles, and lists its guides.
 type documentPage struct {
 	*frame
 	// ID and CustomID are the anchors of the title. Heading is empty if the text has a title in raw HTML.
@@ -30,9 +30,9 @@ type documentPage struct {
 	Status string
 	// These are the primary principles, the other principles, and the cross-links of the derivation header.
 	Applies, Also, See []row
-	// Overview is nil, except on the first page of a domain.
-	Overview *domainOverview
-	// Introduction is the text before the first section, if an overview or a filter follows it.
+	// Guides is nil, except on the first page of a domain.
+	Guides []row
+	// Introduction is the text before the guides or the filter, if the page has them.
 	Introduction template.HTML
 	Text         template.HTML
 	// Children are the entries of a section whose page has no text.
@@ -75,7 +75,7 @@ func (s *builder) document(d *corpus.Document) view {
 	} else if d.Kind == corpus.KindRegister {
 		v.RowFilter = filterOf(d, v.Root)
 	}
-	if v.Overview != nil || v.RowFilter != nil {
+	if v.Guides != nil || v.RowFilter != nil {
 		v.Introduction = v.hold(introduction)
 		introduction = ""
 	}
@@ -146,7 +146,7 @@ func (s *builder) sectionOfSite(d *corpus.Document) string {
 // inDomain adds the navigation and the lists for a document of a domain.
 func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 	first := d == d.Domain.First
-	v.Side = s.domainSide(d.Domain, url, !first || s.onlyDomain() != nil)
+	v.Side = s.domainSide(d.Domain, url, true)
 	v.Print = routes.Relative(url, routes.PrintPage(d.Domain), "")
 	v.Checklist = s.checklistLink(url, d.Domain)
 	v.Crumbs = []row{{Text: catalog.DomainTitle(d.Domain), URL: s.documentLink(url, d.Domain.First)}, {Text: v.Name}}
@@ -165,9 +165,8 @@ func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 	v.Crumbs[0] = row{Text: "Domains", URL: routes.Relative(url, s.domainsURL(), "")}
 	if s.onlyDomain() != nil {
 		v.Crumbs[0].Text = s.Title
-		return // the home page has the lists
 	}
-	v.Overview = s.domainOverview(d.Domain, url)
+	v.Guides = s.guideRows(d.Domain, url)
 }
 
 // header fills in the "Applies" and "See also" rows from the derivation header.
@@ -247,10 +246,17 @@ func (s *builder) findingsOf(d *corpus.Document, def *parse.Definition, trace *c
 func (s *builder) contents(d *corpus.Document) []row {
 	var out []row
 	rendered := s.renderable(d)
+	guidesAt := 0 // they follow the last principle
 	for _, sec := range d.Sections {
 		if rendered.Level(sec) == 2 && !sec.Block.Generated {
 			out = append(out, row{Text: catalog.Brief(sec.Title), URL: "#" + url.PathEscape(s.HeadingAnchor(d, sec))})
 		}
+		if s.Heading(d, sec).Principle != nil {
+			guidesAt = len(out)
+		}
+	}
+	if isOverview(d) && len(guidesOf(d.Domain)) > 0 {
+		out = slices.Insert(out, guidesAt, row{Text: "Guides", URL: "#A-guides"})
 	}
 	if len(out) < 2 {
 		return nil

@@ -58,7 +58,7 @@ func TestDocumentPage(t *testing.T) {
 }
 
 func TestWrappedReferences(t *testing.T) {
-	first := PageOf(t, Build(t, Archive(Small)), "domains/sample/first-principles.html")
+	first := PageOf(t, Build(t, Archive(Small)), "domains/sample/p2.html")
 	links := map[string]string{}
 	for _, a := range Find(first, "a", "class", "ref") {
 		for _, attribute := range a.Attr {
@@ -68,7 +68,7 @@ func TestWrappedReferences(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"C1 Correctness":            "../core/c1.html",
+		"C2 Clarity":                "../core/c2.html",
 		"Long Topic":                "long-topic.html",
 		"P1 Messages are Contracts": "p1.html",
 	} {

@@ -12,7 +12,7 @@ import (
 	"atelier/site/catalog"
 )
 
-// A domainOverview lists the documents and the principles of a domain.
+// A domainOverview lists the guides and the principles of the only domain, on the home page.
 type domainOverview struct {
 	// Heading is the heading above the principles.
 	Heading               string
@@ -24,14 +24,19 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 	if len(d.Principles) == 1 {
 		out.Heading = "The principle"
 	}
-	for _, doc := range guidesOf(d) {
-		guide := row{Text: s.NameIn(doc), URL: s.documentLink(url, doc), Below: subjectOf(doc)}
-		out.Documents = append(out.Documents, guide)
-	}
+	out.Documents = s.guideRows(d, url)
 	for _, p := range d.Principles {
 		r := s.principleRow(url, p, fmt.Sprint(p.Number))
 		r.Below = catalog.Brief(p.Lead().Text)
 		out.Principles = append(out.Principles, r)
+	}
+	return out
+}
+
+// guideRows links to the guides of a domain, each with its subject.
+func (s *builder) guideRows(d *corpus.Domain, url string) (out []row) {
+	for _, doc := range guidesOf(d) {
+		out = append(out, row{Text: s.NameIn(doc), URL: s.documentLink(url, doc), Below: subjectOf(doc)})
 	}
 	return out
 }

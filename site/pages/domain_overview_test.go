@@ -42,7 +42,7 @@ func TestDensePrincipleIsDividedWithoutChangingAWord(t *testing.T) {
 	files := Build(t, Archive(tide))
 	want := "Name the datum. " + strings.Repeat("Depths & heights differ. Much from port to port. ", 12) +
 		"One datum is enough. This derives from C2 Clarity (readers agree). Ask a pilot."
-	for _, name := range []string{"p1", "first-principles", "print"} {
+	for _, name := range []string{"p1", "print"} {
 		page := PageOf(t, files, "domains/tide/"+name+".html")
 		if !strings.Contains(TextOf(page), want) {
 			t.Errorf("%s changes the text: %s", name, TextOf(page))
@@ -78,4 +78,13 @@ func TestGuidesAndDomainsAreDescribedByTheirParts(t *testing.T) {
 		"## Mistakes\n\n| Violation | Principle |\n|---|---|\n| Wall time | P1 |\n"))
 	wantHTML(t, files, "domains/other/first-principles.html", "Clocks</a>\n<p>Drift · Leap Seconds</p>")
 	wantHTML(t, files, "domains.html", "Sample</a>\n<p>2 principles. Guides: Long Topic</p>", "Other</a>\n<p>Rules of the other domain.</p>")
+}
+
+func TestDomainPageShowsItsPrinciplesOnce(t *testing.T) {
+	main := Only(t, PageOf(t, Build(t, Archive(tide)), "domains/tide/first-principles.html"), "main", "", "")
+	const want = "So do charts. P1. One Datum Name the datum. Guides Gauges Zero Trace"
+	if text := TextOf(main); !strings.Contains(text, want) || strings.Count(text, "One Datum") != 1 {
+		t.Errorf("the page is %q", text)
+	}
+	Only(t, Only(t, main, "h2", "id", "p1"), "a", "href", "p1.html")
 }

@@ -58,7 +58,7 @@ No heading stands here.
 func TestHeadingLevels(t *testing.T) {
 	files := Build(t, Archive(skipping))
 	for name, want := range map[string]string{
-		"domains/sample/first-principles.html": "1 Sample|2 P1. Messages are Contracts|3 Its Schema|4 Quoted|4 And More|2 P2. Order is Declared",
+		"domains/sample/first-principles.html": "1 Sample|2 P1. Messages are Contracts|3 Quoted|4 And More|2 P2. Order is Declared|2 Guides",
 		"domains/sample/deep.html":             "1 Top|2 First|3 Fourth|3 Third|2 Top|3 Sixth",
 		"domains/sample/plain.html":            "1 Plain",
 		"domains/sample/print.html": "1 Sample|2 Sample — First Principles|3 P1. Messages are Contracts|4 Its Schema|5 Quoted|5 And More|3 P2. Order is Declared|" +

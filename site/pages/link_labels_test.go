@@ -69,9 +69,8 @@ Edit the file ` + "`domains/messaging/queues.md`" + `.
 func TestLabels(t *testing.T) {
 	files := Build(t, Archive(pathsCorpus))
 	for name, wants := range map[string][]string{
-		"domains/messaging/first-principles.html": {"The rules for that are in Queues, and Concurrency Pattern 1 (Worker Pool) has the code."},
-		"review/manual.html":                      {"Edit the file domains/messaging/queues.md."},
-		"domains/messaging/p1.html":               {"The rules for that are in Queues, and Concurrency Pattern 1"},
+		"review/manual.html":        {"Edit the file domains/messaging/queues.md."},
+		"domains/messaging/p1.html": {"The rules for that are in Queues, and Concurrency Pattern 1 (Worker Pool) has the code."},
 		"domains/messaging/queues.html": {
 			"Derives from Messaging First Principles. Applies P1 primarily. Cross-links Concurrency Patterns for the buffer.",
 			"See Concurrency P1 Waits are Bounded, P1, Concurrency, and Concurrency Patterns (domains/concurrency/patterns.md). Run cat domains/messaging/queues.md.",
@@ -88,12 +87,12 @@ func TestLabels(t *testing.T) {
 			}
 		}
 	}
-	link := Find(PageOf(t, files, "domains/messaging/first-principles.html"), "a", "title", "domains/messaging/queues.md")
+	link := Find(PageOf(t, files, "domains/messaging/p1.html"), "a", "title", "domains/messaging/queues.md")
 	if len(link) != 1 || TextOf(link[0]) != "Queues" {
 		t.Error("the link doesn't keep its path as a tooltip")
 	}
 	var code []string
-	for _, n := range Find(Only(t, PageOf(t, files, "domains/messaging/first-principles.html"), "main", "", ""), "code", "", "") {
+	for _, n := range Find(Only(t, PageOf(t, files, "domains/messaging/p1.html"), "main", "", ""), "code", "", "") {
 		code = append(code, TextOf(n))
 	}
 	if got := strings.Join(code, ", "); got != "C1 Correctness holds" {

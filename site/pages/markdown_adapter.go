@@ -3,10 +3,12 @@ package pages
 import (
 	"html/template"
 	"slices"
+	"strings"
 
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
+	"atelier/internal/feature/genblock"
 	"atelier/internal/feature/matrix"
 	"atelier/internal/feature/review"
 	"atelier/internal/parse"
@@ -54,7 +56,7 @@ func (s *builder) articleOf(d *corpus.Document, url string) template.HTML {
 	return introduction + sections
 }
 
-// articleParts is like articleOf, but returns the text before the first section separately.
+// articleParts is like articleOf, but in two parts. See [markdown.Document.Article].
 func (s *builder) articleParts(d *corpus.Document, url string) (introduction, sections template.HTML) {
 	p := s.place(d, url)
 	p.ownPage = true
@@ -108,13 +110,32 @@ func (p *placement) HeadingID(sec *parse.Section) string {
 	return p.s.HeadingAnchor(p.doc, sec)
 }
 
+// Abridgment implements [markdown.Page]. The page of a domain has only the lead of each principle.
+func (p *placement) Abridgment(sec *parse.Section) *markdown.Abridgment {
+	principle := p.s.Heading(p.doc, sec).Principle
+	if principle == nil {
+		return nil
+	}
+	lead := principle.Lead()
+	return &markdown.Abridgment{
+		URL:     p.s.PrincipleLink(p.url, principle),
+		Summary: textWithCode(lead.Text, lead.Code),
+		Omitted: principle.TextSpans(),
+	}
+}
+
+// OwnURL implements [markdown.Page].
+func (p *placement) OwnURL(fragment string) string {
+	return routes.Relative(p.url, p.s.DocumentURL(p.doc), fragment)
+}
+
 // Passages implements [markdown.Page].
 func (p *placement) Passages(start int) []markdown.Passage { return p.passages[start] }
 
 // MarginNote implements [markdown.Page]. It links to everything that the heading defines or refers to.
 func (p *placement) MarginNote(sec *parse.Section) template.HTML {
 	var w markup.Writer
-	if def := p.s.Heading(p.doc, sec); def.Page != "" {
+	if def := p.s.Heading(p.doc, sec); def.Page != "" && def.Principle == nil {
 		row{Text: "Open its page →", URL: routes.Relative(p.url, def.Page, "")}.writeLink(&w)
 	}
 	seen := map[string]bool{}
@@ -174,11 +195,41 @@ func (p *placement) Violation(line int) (template.HTML, bool) {
 
 // Generated implements [markdown.Page]. The site has a better checklist than a block, so that becomes a link.
 func (p *placement) Generated(name string) (template.HTML, bool) {
-	if review.Known(name) && p.s.index.Checklists != "" {
-		url := routes.Relative(p.url, p.s.index.Checklists, "")
-		return links("<p>The principles to check are in ", []row{{Text: "the checklist", URL: url}}, ".</p>\n"), true
+	switch {
+	case matrix.Known(name):
+		return p.s.generated(name, p.url) + p.otherLines(name, matrix.Render), true
+	case review.Known(name) && p.s.index.Checklists != "":
+		checklist := row{Text: "the checklist", URL: routes.Relative(p.url, p.s.index.Checklists, "")}
+		sentence := "<p>The principles to check are in " + checklist.link() + ".</p>\n"
+		return sentence + p.otherLines(name, review.Render), true
 	}
-	return p.s.generated(name, p.url), matrix.Known(name)
+	return "", false
+}
+
+// otherLines shows the lines of a generated block that atelier wouldn't write, because a person may have written them.
+func (p *placement) otherLines(name string, render genblock.Renderer) template.HTML {
+	text, _ := render(p.s.Corpus, name)
+	var lines []string
+	for _, g := range p.doc.Generated {
+		block := genblock.Block{Generated: g, Have: p.doc.File.Slice(g.Span), Want: genblock.WithNotice(text)}
+		if g.Name != name || !block.Stale() {
+			continue
+		}
+		for _, difference := range block.Differences() {
+			if line := strings.TrimSpace(p.doc.WithoutComments(difference.Span)); line != "" {
+				lines = append(lines, line)
+			}
+		}
+	}
+	if len(lines) == 0 {
+		return ""
+	}
+	var w markup.Writer
+	w.Start("details", markup.Class("fold"))
+	w.Element("summary", "Outdated or hand-written lines of this generated section")
+	w.Append(p.CodeBlock("", "", strings.Join(lines, "\n")))
+	w.End("details")
+	return w.HTML()
 }
 
 // FormerIDs implements [markdown.Page].

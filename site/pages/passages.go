@@ -47,14 +47,21 @@ func passagesOf(d *parse.Document, principles []*parse.Definition) map[int][]mar
 //
 // The lead is a passage. In a dense paragraph, so is the sentence that gives the trace, and the other sentences form
 // passages of a few lines each. For example: lead, explanation, "This derives from C1.", related principles.
+// A short paragraph that starts with the trace is one passage.
 func divide(b *parse.Block, leadEnd int) []markdown.Passage {
 	prose := b.Prose
 	size := strings.Count(prose.Text, " ") + 1
 	isDense := size > maxPlainWords
-	if size > maxDividedWords || (!isDense && leadEnd == 0) {
+	if size > maxDividedWords {
 		return nil
 	}
 	cores := b.DerivedCores()
+	if !isDense && leadEnd == 0 {
+		if len(cores) > 0 && cores[0].Start < prose.Sentence(0).End {
+			return []markdown.Passage{{Start: b.Span.Start, Class: "trace"}}
+		}
+		return nil
+	}
 	var out []markdown.Passage
 	words := 0 // in the last passage
 	for _, sentence := range prose.Sentences() {

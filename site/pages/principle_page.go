@@ -11,12 +11,14 @@ import (
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
+	"atelier/site/markup"
 	"atelier/site/routes"
 )
 
 // principlePage shows a principle and its reasons, how to follow it, what breaks it, and what depends on it.
 type principlePage struct {
 	*frame
+	// Why and Because have the parts of the trace that the text lacks: the reason, and the core principles.
 	Why     string
 	Because []row
 	Text    template.HTML
@@ -29,6 +31,7 @@ type principlePage struct {
 	// Source links a selected rule to its place in its document. LongTitle means that its title needs smaller type.
 	Source    *row
 	LongTitle bool
+	Origin    *origin
 }
 
 // A breakRow is a violation of the checklist.
@@ -54,10 +57,13 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Print = routes.Relative(url, routes.PrintPage(d), "")
 	v.Checklist = s.checklistLink(url, d)
 	v.Findings = s.findingsOf(p.Document, p.Definition, p.Trace)
-	if p.Trace != nil {
+	if p.Trace != nil && !givesReason(p) {
 		v.Why = p.Trace.Why
 	}
-	v.Because = s.coreReasons(p, url)
+	if len(p.InProse) == 0 {
+		v.Because = s.coreLinks(p, url)
+	}
+	v.Origin = s.originOf(p.Document)
 	v.Text = v.hold(s.statement(p, url))
 	v.Keeps = s.applyingSections(p, url)
 	v.Breaks = xslices.Map(s.ViolationsOf(p), func(v *catalog.Violation) breakRow { return s.breakRow(v, d, url) })
@@ -91,33 +97,37 @@ func contentsOf(v *principlePage) []row {
 	return out
 }
 
-// statement renders the text of a principle. It omits a "Why" paragraph that only repeats the
-// list of reasons.
+// statement renders the text of a principle.
 func (s *builder) statement(p *corpus.Principle, url string) template.HTML {
-	d := p.Document
-	span := p.Statement
-	numbers := p.CoreNumbers()
-	hasAllReasons := len(numbers) > 0 && !slices.ContainsFunc(numbers, func(n int) bool { return p.Reason(n) == "" })
-	if !hasAllReasons {
-		return s.part(d, span, url)
+	var w markup.Writer
+	for _, span := range p.TextSpans() {
+		w.Append(s.part(p.Document, span, url))
 	}
-	for _, b := range d.Blocks {
-		text := b.Prose.Text
-		listsReasons := strings.HasPrefix(text, "Why: This derives from ") && strings.HasSuffix(text, ").")
-		if listsReasons && span.Contains(b.Span.Start) {
-			before := source.Span{Start: span.Start, End: b.Span.Start}
-			after := source.Span{Start: b.Span.End, End: span.End}
-			return s.part(d, before, url) + s.part(d, after, url)
-		}
-	}
-	return s.part(d, span, url)
+	return w.HTML()
 }
 
-// coreReasons lists the core principles that a principle derives from, each with its reason.
-func (s *builder) coreReasons(p *corpus.Principle, url string) (out []row) {
+// givesReason reports whether the text of a principle says why it derives from its core principles: in parentheses,
+// or after a colon.
+func givesReason(p *corpus.Principle) bool {
+	cores := p.Section.DerivesFrom
+	if len(cores) == 0 {
+		return false
+	}
+	last := cores[len(cores)-1]
+	prose := last.Block.Prose
+	rest := prose.Text[last.Start:prose.Sentence(last.Start).End]
+	hasParentheses := slices.ContainsFunc(cores, func(m *parse.Mention) bool {
+		start, end := m.Parenthesis()
+		return start < end
+	})
+	return hasParentheses || strings.Contains(rest, ": ")
+}
+
+// coreLinks lists the core principles that a principle derives from.
+func (s *builder) coreLinks(p *corpus.Principle, url string) (out []row) {
 	for i, n := range p.CoreNumbers() {
 		link := routes.Relative(url, s.coreURL(n), "")
-		out = append(out, row{Text: s.CoreName(n), URL: link, Reason: p.Reason(n), Class: cellClass(i)})
+		out = append(out, row{Text: s.CoreName(n), URL: link, Class: cellClass(i)})
 	}
 	return out
 }

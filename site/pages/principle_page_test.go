@@ -3,7 +3,10 @@ package pages_test
 import (
 	"strings"
 	"testing"
+	"time"
 
+	"atelier/internal/base/xslices"
+	"atelier/site"
 	. "atelier/site/sitetest"
 )
 
@@ -29,7 +32,6 @@ func TestFindingsOfAPrinciple(t *testing.T) {
 func TestPrinciplePageSaysWhyAndShowsHow(t *testing.T) {
 	p1 := PageOf(t, Build(t, Archive(Large)), "domains/other/p1.html")
 	for _, at := range []struct{ tag, attribute, value, want string }{
-		{"ul", "class", "because", "C1 Correctnessa hang is wrong"},
 		{"section", "id", "A-keeps", "How to follow it1 Waits Which Timer table, example"},
 		{"section", "id", "A-breaks", "What breaks it2 Wait with timeout=0 endless wait in Overview No clock in Waits"},
 		{"aside", "class", "depends", "Applied by Waits What it builds on Sample P1"},
@@ -55,7 +57,7 @@ func TestRuleComesFirst(t *testing.T) {
 		t.Errorf("the lead is %q, want the rule there and nowhere else", lead)
 	}
 	wantHTML(t, files, "domains/other/waits.html", `data-rule="`+rule+`"`)
-	wantHTML(t, files, "domains/other/first-principles.html", "<p>"+rule+"</p></li>")
+	wantHTML(t, files, "domains/other/first-principles.html", `<p class="summary">`+rule+"</p>")
 	wantHTML(t, files, "domains/core/c1.html", rule)
 }
 
@@ -89,4 +91,33 @@ func TestPrinciplePageHasTheViolationsOfTheChecklist(t *testing.T) {
 		t.Errorf("the Markdown has the violation %d times", n)
 	}
 	wantHTML(t, files, "review/checklists.html", `href="../domains/ferry/p1.html#v-ramp"`)
+}
+
+func TestPrincipleGivesItsReasonOnce(t *testing.T) {
+	const table = "\n\n| P-rule | Core | Why |\n|---|---|---|\n| P1 Lock | C1 | Ships sink |\n"
+	for text, want := range map[string]string{
+		"*Why:* This derives from `C1 Correctness` (it floods).": "",
+		"This derives from `C1 Correctness`: it floods.":         "",
+		"This derives from `C1 Correctness`. Note: ramps jam.":   "Why Ships sink",
+		"Ramps jam.": "Why Ships sink C1 Correctness",
+	} {
+		files := Build(t, Archive("-- domains/core/first-principles.md --\n# Core\n\n### C1. Correctness\nBe right.\n"+
+			"-- domains/ferry/first-principles.md --\n# Ferry\n\n### P1. Lock\nLock every ramp at sea.\n\n"+text+table))
+		main := Only(t, PageOf(t, files, "domains/ferry/p1.html"), "main", "", "")
+		got := strings.Join(xslices.Map(Find(main, "section", "class", "why"), TextOf), "")
+		if got != want || strings.Count(TextOf(main), "C1 Correctness") != 1 {
+			t.Errorf("with %q, the page is %q", text, TextOf(main))
+		}
+	}
+}
+
+func TestPrinciplePageHasItsOriginAndNeighbors(t *testing.T) {
+	change := site.Change{Time: time.Date(2026, 3, 4, 12, 0, 0, 0, time.UTC), Commit: "abc"}
+	files := BuildWith(t, Archive(Small), site.Options{
+		Repository: "https://github.com/o/r",
+		Changes:    map[string]site.Change{"domains/sample/first-principles.md": change},
+	})
+	wantHTML(t, files, "domains/sample/p1.html", `<time datetime="2026-03-04">4 March 2026</time></a>`,
+		`/domains/sample/first-principles.md" rel="noopener">Source</a>`, `href="p2.html"><span>Next</span>`)
+	wantHTML(t, files, "domains/sample/p2.html", `href="p1.html"><span>Previous</span>`)
 }

@@ -123,6 +123,11 @@ func (b *unitBuilder) sections() {
 			u.Headings += " " + strings.TrimPrefix(sec.Text, sec.Title)
 			u.Topic = b.topic(sec.Principles)
 		}
+		for _, parent := range above {
+			if p := b.s.Heading(b.doc, parent).Principle; p != nil {
+				u.URL = b.s.PrincipleLink(b.s.DocumentURL(b.doc), p) // the document's page leaves the text out
+			}
+		}
 		above = append(above, sec)
 		b.bySection[sec] = b.add(u)
 		b.define(b.bySection[sec], sec)
