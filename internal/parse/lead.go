@@ -37,18 +37,20 @@ var leadHeadings = []string{"decision", "decision outcome", "guidance"}
 //
 // A bold first paragraph is always the lead. Otherwise, it is the first paragraph with at least four words that
 // isn't only a link or an HTML element. A subsection such as "Decision" is searched first. If the span starts
-// inside a paragraph or a cell, the first paragraph is the rest of that block.
+// inside a paragraph or a cell, the first paragraph is the rest of that block. Bad examples are skipped.
 //
 // The lead ends before a sentence that gives the trace. Of a long paragraph, it is the first sentence.
 // For example, the lead of "Charge once. This derives from C1. Retries are safe." is "Charge once."
 func (d *Document) Lead(text source.Span) Lead {
 	first := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.End > text.Start })
 	end := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.Start >= text.End })
-	blocks := d.Blocks[first:max(first, end)]
+	blocks := withoutBadExamples(d.Blocks[first:max(first, end)])
 	if len(blocks) == 0 {
 		return Lead{}
 	}
-	if b := blocks[0]; b.Kind == ParagraphBlock && b.Span.Start >= text.Start && isBold(b.Prose) {
+	b := blocks[0]
+	isBoldStart := b.Kind == ParagraphBlock && b.Span.Start >= text.Start && isBold(b.Prose)
+	if isBoldStart && !introducesBadExample(b.Prose.Text) {
 		return d.leadIn(b, Range{0, len(b.Prose.Text)}, text)
 	}
 	for _, b := range slices.Concat(fromLeadHeading(blocks), blocks) {
@@ -78,7 +80,7 @@ func (d *Document) LeadOf(def *Definition) Lead {
 	}
 	if words.Start < words.End {
 		lead = d.leadIn(b, words, def.Statement)
-	} else if isUnfinished(b.Prose.Text) {
+	} else if isUnfinished(b.Prose.Text) && !introducesBadExample(b.Prose.Text) {
 		lead.Continuation = d.listOrCodeAfter(b, def.Statement.End)
 	}
 	return lead
@@ -93,6 +95,9 @@ func (d *Document) ShortLead(text source.Span) Lead {
 	}
 	b := d.Blocks[i]
 	if b.Kind != ParagraphBlock || !text.Contains(b.Span.Start) || b.Generated || d.isDecoration(b) {
+		return Lead{}
+	}
+	if withoutBadExamples([]*Block{b}) == nil {
 		return Lead{}
 	}
 	if words := b.shortStatement(text.Start); words.Start < words.End {
@@ -161,6 +166,9 @@ func (b *Block) leadingSentences(from, minWords int) Range {
 		// A first sentence can state the rule before it gives the trace.
 		before, isTrace := b.beforeTrace(s)
 		if isTrace && (lead.End > start || len(strings.Fields(before)) < minLeadWords) {
+			break
+		}
+		if introducesBadExample(p.Text[s.Start:s.End]) {
 			break
 		}
 		lead.End = s.End
@@ -239,7 +247,7 @@ func (d *Document) listOrCodeAfter(b *Block, limit int) source.Span {
 		end = item.Span.End
 	}
 	i = sort.Search(len(d.Fences), func(i int) bool { return d.Fences[i].Span.End > next })
-	if i < len(d.Fences) && d.Fences[i].Span.Start <= line.End {
+	if i < len(d.Fences) && d.Fences[i].Span.Start <= line.End && !d.Fences[i].isBadExample() {
 		end = max(end, min(d.Fences[i].Span.End, limit))
 	}
 	return source.Span{Start: line.Start, End: end}
