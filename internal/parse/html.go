@@ -267,6 +267,14 @@ func tagPolicy(t *RawHTML, n ast.Node) TagPolicy {
 	return Unknown
 }
 
+// pairTagsIn pairs the tags directly inside a node, unless they are paired already. All of them must be recorded.
+func (c *collector) pairTagsIn(n ast.Node) {
+	if tags := c.tagsIn[n]; tags != nil {
+		pairTags(tags)
+		delete(c.tagsIn, n)
+	}
+}
+
 // pairTags matches the start and end tags within one paragraph, quote, list item, or page.
 //
 // Pairing can change a policy. For example, <b> without </b> becomes [Unclosed], but <li> and <p> need no

@@ -154,7 +154,7 @@ func (c *collector) inlineHTML(n *ast.RawHTML) {
 	c.readHTML(n, n.Segments.Sliced(0, n.Segments.Len()))
 }
 
-// htmlBelow records the tags inside a node that isn't read as prose, such as an image.
+// htmlBelow records the tags and comments inside a block of prose.
 func (c *collector) htmlBelow(n ast.Node) {
 	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
 		if raw, ok := child.(*ast.RawHTML); ok {

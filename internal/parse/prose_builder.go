@@ -10,6 +10,7 @@ import (
 	extast "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/util"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 )
 
@@ -20,6 +21,8 @@ type proseBuilder struct {
 	src   []byte
 	out   strings.Builder
 	prose *Prose
+	// unread is the block, until its raw HTML is read.
+	unread ast.Node
 	// pending is a soft break whose form depends on what follows it.
 	pending     bool
 	pendingSpan source.Span
@@ -35,7 +38,7 @@ func (c *collector) readProse(block ast.Node) *Prose {
 	if p := c.plainProse(block); p != nil {
 		return p
 	}
-	b := &proseBuilder{c: c, src: c.src, whole: c.doc.File.Text, prose: &Prose{}}
+	b := &proseBuilder{c: c, src: c.src, whole: c.doc.File.Text, prose: &Prose{}, unread: block}
 	b.out.Grow(linesSpan(block).Len())
 	b.children(block)
 	b.flush("")
@@ -74,7 +77,7 @@ func (b *proseBuilder) inline(n ast.Node) {
 		b.inLink = false
 	case *ast.Image:
 		b.c.link(n)
-		b.c.htmlBelow(n)
+		b.readHTML()
 	case *ast.AutoLink:
 		b.c.link(n)
 		b.write(" ", source.Span{})
@@ -82,7 +85,8 @@ func (b *proseBuilder) inline(n ast.Node) {
 		b.c.bareLink(n)
 		b.children(n)
 	case *ast.RawHTML:
-		b.c.inlineHTML(n)
+		b.readHTML()
+		b.c.pairTagsIn(n.Parent())
 		if pieces := b.c.doc.HTML(n); len(pieces) > 0 && pieces[0].Tag != nil {
 			b.tag(pieces[0].Tag)
 		}
@@ -112,9 +116,22 @@ func (b *proseBuilder) inline(n ast.Node) {
 	}
 }
 
-// tag reads an inline tag. Tags add no text, but some break the line, and <a href> makes a link.
+// readHTML records all raw HTML of the block, because a later end tag decides whether a tag is a placeholder.
+func (b *proseBuilder) readHTML() {
+	if b.unread != nil {
+		b.c.htmlBelow(b.unread)
+		b.unread = nil
+	}
+}
+
+// tag reads an inline tag. Only a placeholder adds text, as in List<Order>. Some tags break the line, and <a href>
+// makes a link.
 func (b *proseBuilder) tag(t *RawHTML) {
 	switch {
+	case t.Policy == Unknown && !t.Closing:
+		text := plaintext.OneLine(b.whole[t.Span.Start:t.Span.End])
+		b.write(text, t.Span)
+		b.editAnchor(len(text), "")
 	case t.IsBlock() && b.out.Len() > 0:
 		b.flush(" ")
 		if !strings.HasSuffix(b.out.String(), " ") {
