@@ -45,9 +45,10 @@ func (c *Candidate) Has(filter string) bool {
 }
 
 // Candidates returns the parts of a form, sorted by offset. The forms are "h1" to "h6", "file", "item",
-// "paragraph", and "row". It leaves out generated blocks and parts without a title. The caller owns the result.
+// "paragraph", and "row". It leaves out generated blocks, tables of contents, and parts without a title. The caller
+// owns the result.
 func (d *Document) Candidates(form string) []*Candidate {
-	r := &candidateReader{Document: d, anchors: d.anchorsByLine()}
+	r := &candidateReader{Document: d, anchors: d.anchorsByLine(), contents: d.contentsSections()}
 	switch form {
 	case "file":
 		r.file()
@@ -66,8 +67,9 @@ func (d *Document) Candidates(form string) []*Candidate {
 
 type candidateReader struct {
 	*Document
-	anchors map[int]string // the first <a name> or <a id> of each line
-	found   []*Candidate
+	anchors  map[int]string // the first <a name> or <a id> of each line
+	contents map[*Section]bool
+	found    []*Candidate
 }
 
 func (d *Document) anchorsByLine() map[int]string {
@@ -83,7 +85,7 @@ func (d *Document) anchorsByLine() map[int]string {
 
 func (r *candidateReader) headings(form string) {
 	for _, s := range r.Sections {
-		if form != "h"+strconv.Itoa(s.Level) {
+		if form != "h"+strconv.Itoa(s.Level) || r.contents[s] {
 			continue
 		}
 		c := readTitle(s.Block, false)
@@ -158,11 +160,13 @@ func fileNumber(name string) string {
 func (r *candidateReader) items() {
 	introductions := r.introductions()
 	for _, item := range r.Items {
-		if item.Depth == 1 && item.Block != nil {
-			c := readTitle(item.Block, true)
-			c.Introduction = introductions.at(item.Start)
-			r.addText(c, item.Block, item.Start, r.itemEnd(item))
+		b := item.Block
+		if item.Depth != 1 || b == nil || r.contents[b.Section] || b.IsContentsEntry() {
+			continue
 		}
+		c := readTitle(b, true)
+		c.Introduction = introductions.at(item.Start)
+		r.addText(c, b, item.Start, r.itemEnd(item))
 	}
 }
 
@@ -191,7 +195,7 @@ func (r *candidateReader) paragraphs() {
 		switch {
 		case b.Kind == HeadingBlock:
 			end = b.Section.Body.Start
-		case b.Kind == ParagraphBlock && b.Item == nil && b.Quote == 0:
+		case b.Kind == ParagraphBlock && b.Item == nil && b.Quote == 0 && !b.IsContentsEntry():
 			r.addText(readTitle(b, true), b, b.Span.Start, end)
 		}
 	}
@@ -201,7 +205,7 @@ func (r *candidateReader) paragraphs() {
 func (r *candidateReader) rows() {
 	introductions := r.introductions()
 	for _, t := range r.Tables {
-		if t.Name(0) == "violation" {
+		if t.Name(0) == "violation" || r.contents[t.Section] {
 			continue
 		}
 		for _, row := range t.Rows {
