@@ -111,6 +111,7 @@ func (c *Corpus) selectPrinciples() {
 		s.add(name, m.place, m.selector, m.document, m.rules)
 	}
 	s.finish()
+	s.reportSharedIDs()
 }
 
 // domainPlace returns the [Domain.Path] for the rules of a file. Its last element is the name of the domain.
@@ -227,6 +228,29 @@ func (s *selection) finish() {
 	}
 }
 
+// reportSharedIDs warns about an id such as SEC-001 in two domains. It then names neither rule without its domain.
+func (s *selection) reportSharedIDs() {
+	firstWith := map[string]*Principle{}
+	for _, d := range s.c.Documents {
+		for _, p := range xslices.Filter(d.Selected, (*Principle).hasDistinctID) {
+			first := cmp.Or(firstWith[p.Anchor()], p)
+			firstWith[p.Anchor()] = first
+			if first.Domain != p.Domain {
+				problem := s.c.duplicateID(p, first)
+				problem.Say("%s also has a rule with the id %s", first.Document.Path, p.ID())
+				problem.Severity = diag.Warning
+			}
+		}
+	}
+}
+
+// duplicateID starts the finding for a rule that has the id of an earlier one.
+func (c *Corpus) duplicateID(p, first *Principle) *diag.Diagnostic {
+	return c.selectionProblem("principle/duplicate-id", p.Document.File, p.idSpan(), p.ID()).
+		Help("give one of them another id, or leave it out with files or skip in %s", config.FileName).
+		See(first.Document.File, first.idSpan(), "the other rule")
+}
+
 // withoutRepeats drops the rules that an earlier selector has selected, and reports the first one.
 func (s *selection) withoutRepeats(d *Document, rules []selectedRule) []selectedRule {
 	var kept []selectedRule
@@ -277,10 +301,7 @@ func (s *selection) assignIDs(d *Domain) {
 	for _, p := range slices.Concat(written, derived) {
 		first := d.byID[p.Anchor()]
 		if first != nil && p.HasWrittenID {
-			s.c.selectionProblem("principle/duplicate-id", p.Document.File, p.idSpan(), p.ID()).
-				Say("two rules of %s have the id %s", d.Name, p.ID()).
-				Help("give one of them another id, or leave it out with files or skip in %s", config.FileName).
-				See(first.Document.File, first.idSpan(), "the other rule")
+			s.c.duplicateID(p, first).Say("two rules of %s have the id %s", d.Name, p.ID())
 		}
 		for id := p.ID(); d.byID[p.Anchor()] != nil; {
 			repeats[first]++

@@ -154,6 +154,44 @@ Set a timer first.
 			"b salt-two-grams | Salt: two grams |  | - **Salt**: two grams",
 			"b sift-it | Sift it |  | - Sift it. [Example](a.md). #12",
 		}},
+		{"underscores and dates", `{files: a.md, each: h2, with: id}, {files: "adr/*.md", each: file}`, `-- a.md --
+## REQ_4: One
+## SF_REQ-001 Two
+## REQ-2: Three
+## Four (MAX_SIZE)
+-- adr/20240301-bake.md --
+# Bake
+-- adr/20240301-sell.md --
+# Sell
+-- adr/00000007-rest.md --
+# Rest
+`, []string{
+			"REQ_4 | One |  | ", "SF_REQ-001 | Two |  | ", "REQ-2 | Three |  | ", "adr 00000007 | Rest |  | ",
+			"adr 20240301-bake | Bake |  | ", "adr 20240301-sell | Sell |  | ",
+		}},
+		{"placeholders", `{files: a.md, each: h2}`, `-- a.md --
+## A-1: Return List<Order> or <note>*Set<Object>*</note>
+Name it <team>.<title>, <span>please</span>.
+`, []string{
+			"A-1 | Return List<Order> or Set<Object> | Name it <team>.<title>, please. | Name it <team>.<title>, <span>please</span>.",
+		}},
+		{"tables of contents", `{files: a.md, each: item}, {files: b.md, each: h2}`, `-- a.md --
+1. [Jars](#jars)
+## Contents
+- [Jars](#jars): how to fill them
+## Jars
+- [Lids](b.md)
+- [Boil them](https://example.org)
+- [Lids](b.md) must fit
+-- b.md --
+## Table of Contents
+## Contents
+List them on the label.
+`, []string{
+			"a boil-them | Boil them |  | - [Boil them](https://example.org)",
+			"a lids-must-fit | Lids must fit |  | - [Lids](b.md) must fit",
+			"b contents | Contents | List them on the label. | List them on the label.",
+		}},
 		{"bold starts", `{files: a.md, each: item, with: bold}`, "-- a.md --\n- **Taste** it\n- Serve **hot**\n",
 			[]string{"a taste-it | Taste it |  | - **Taste** it"}},
 	}
@@ -187,8 +225,10 @@ func TestCitationsOfSelectedRules(t *testing.T) {
 ## ES.20 Initialize
 ## Name things (C-NAME)
 ## Be brief
+## SF_REQ-001 Test
+## REQ_4 Ship
 -- notes.md --
-Version 1.2 has P1 bugs, so be-brief. See style 1.2, ES.20, C-NAME, and [this](style.md#be-brief).
+Version 1.2 has P1 bugs, so be-brief. See style 1.2, ES.20, C-NAME, SF_REQ-001, REQ_4, and [this](style.md#be-brief).
 `)
 	for _, p := range c.Domains[0].Principles {
 		if n := len(c.Citations(p)); n != 1 {

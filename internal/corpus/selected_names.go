@@ -31,6 +31,14 @@ var letterPrefix = regexp.MustCompile(`^\pL.*\d|^[A-Z][A-Z0-9]*-[A-Z]`)
 
 func (p *Principle) hasLetterPrefix() bool { return p.HasWrittenID && letterPrefix.MatchString(p.ID()) }
 
+// idSeparators are the characters between the parts of an id.
+const idSeparators = ".-_"
+
+// hasDistinctID reports whether the id is meant to be unique in all domains, as SEC-001 is, but not 1.2 or R1.
+func (p *Principle) hasDistinctID() bool {
+	return p.hasLetterPrefix() && strings.ContainsAny(p.ID(), idSeparators)
+}
+
 func (c *Corpus) indexSelected() {
 	index := selectedIndex{
 		byID:     map[string][]*Principle{},
@@ -55,7 +63,7 @@ func (c *Corpus) indexSelected() {
 	}
 	for _, same := range index.byID {
 		for _, p := range same {
-			p.idIsName = len(same) == 1 && p.hasLetterPrefix() && strings.ContainsAny(p.ID(), ".-")
+			p.idIsName = len(same) == 1 && p.hasDistinctID()
 		}
 	}
 	c.selected = index
@@ -167,7 +175,7 @@ func (r *resolver) citedSelected(previous, word string) *Principle {
 		return nil
 	}
 	// In atelier's own format, P1 and "billing P1" have another meaning.
-	isFormatNumber := !strings.ContainsAny(word, ".-") && (r.d.Kind != KindPage || r.c.folder(previous) != "")
+	isFormatNumber := !strings.ContainsAny(word, idSeparators) && (r.d.Kind != KindPage || r.c.folder(previous) != "")
 	if p.ID() != word || !p.hasLetterPrefix() || isFormatNumber {
 		return nil
 	}

@@ -146,10 +146,11 @@ func (d *Document) frontMatterID() string {
 
 var (
 	leadingNumber = regexp.MustCompile(`^\d+(?:\.\d+)*`)
-	leadingDate   = regexp.MustCompile(`^\d{4}-\d\d-\d\d`)
+	// leadingDate matches 2024-03-01, 2024_03_01, and 20240301.
+	leadingDate = regexp.MustCompile(`^\d{4}[-_]\d\d[-_]\d\d|^(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d`)
 )
 
-// fileNumber returns the number that starts a file's name, or "". The year of a date doesn't count.
+// fileNumber returns the number that starts a file's name, or "". A date doesn't count.
 func fileNumber(name string) string {
 	if leadingDate.MatchString(name) {
 		return ""

@@ -12,7 +12,7 @@ import (
 // The forms of written ids.
 const (
 	// distinctID can't be an ordinary word or number, so it needs no punctuation after it.
-	distinctID = `[A-Z][A-Z0-9]*(?:-[A-Z0-9]+)*-\d+(?:\.\d+)*` + // SEC-001
+	distinctID = `[A-Z][A-Z0-9]*(?:[-_][A-Z0-9]+)*[-_]\d+(?:\.\d+)*` + // SEC-001, REQ_4
 		`|[A-Z][A-Za-z]*(?:\.[A-Za-z]+)*\d*(?:\.\d+)+` + // SL.con.1
 		`|\d+(?:\.\d+)+` // 1.2.3
 	// shortID is only an id if something sets it apart: "S3. Title" has one, but "S3 buckets are private" doesn't.

@@ -68,7 +68,7 @@ var catalog = []struct {
 		{Name: "table/duplicate", Severity: diag.Error, Document: fromSchema,
 			Summary: "a document, an id, or a violation has two rows"},
 		{Name: "principle/duplicate-id", Severity: diag.Error, Corpus: forward,
-			Summary: "two selected rules in a domain have the same id"},
+			Summary: "two selected rules have the same id"},
 		{Name: "principle/wrong-entry", Severity: diag.Error, Corpus: forward,
 			Summary: "an entry of the setting “principles” matches nothing, or overlaps another one"},
 		{Name: "principle/malformed-heading", Severity: diag.Error,
