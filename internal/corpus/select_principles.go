@@ -88,11 +88,9 @@ func (c *Corpus) selectPrinciples() {
 			}
 			place := domainPlace(selector, d.Path)
 			matches = append(matches, match{selector, d, rules, place})
-			if selector.Domain == "" {
-				name := strings.ToLower(path.Base(place))
-				isShared[name] = isShared[name] || cmp.Or(lastPlace[name], place) != place
-				lastPlace[name] = place
-			}
+			name := strings.ToLower(path.Base(place))
+			isShared[name] = isShared[name] || cmp.Or(lastPlace[name], place) != place
+			lastPlace[name] = place
 		}
 		c.checkSelector(selector, documents, hasRules)
 	}
@@ -402,12 +400,13 @@ func (d *Domain) RequireFormat() error {
 		"“principles” by hand", d.Name, d.First.Path)
 }
 
-// IsOneDocument reports whether a domain of selected rules is named after its only document, or after the folder
-// that this document describes.
+// IsOneDocument reports whether a domain of selected rules stands for its only document, and not for a folder that
+// happens to have one.
 func (d *Domain) IsOneDocument() bool {
 	file := d.First.Path
-	isNamed := d.Path == source.TrimMarkdownExt(file) || (d.Path == path.Dir(file) && describesFolder(file))
-	return len(d.Documents) == 1 && isNamed
+	isNamed := path.Dir(d.Path) == path.Dir(file) && d.Selectors[0].Each != "file"
+	isStem := d.Path == source.TrimMarkdownExt(file)
+	return len(d.Documents) == 1 && (isNamed || isStem || (d.Path == path.Dir(file) && describesFolder(file)))
 }
 
 // Caption returns the headings that enclose a selected rule, as in "Mistakes › Threads", or "". The title of the

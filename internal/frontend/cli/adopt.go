@@ -1,15 +1,17 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"atelier/internal/base/config"
-	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/check/report"
 	"atelier/internal/feature/scaffold"
@@ -32,7 +34,8 @@ only for new mistakes.
 
 If you have written standards, name their files or folders. atelier then
 proposes which headings, files, list items, paragraphs, or table rows are the
-rules, and adds that to the settings.
+rules, and adds that to the settings. A table shows the rules per file or
+section. After you edit the entry, run the command again to see the new table.
 
 This command also adds _site to .gitignore. It never changes a document.`,
 		Example: `  atelier adopt
@@ -48,10 +51,11 @@ This command also adds _site to .gitignore. It never changes a document.`,
 func (o *adoptOptions) run(ctx context.Context, paths []string) error {
 	s, err := o.load(ctx, workspace.Options{})
 	if err != nil {
-		return err
+		// A repository that has only the rules of an agent has no documents.
+		return cmp.Or(scaffold.RequireAdoptable(xslices.Filter(paths, filepath.IsLocal)...), err)
 	}
 	defer s.Workspace().Close()
-	if s.HasBaseline() && len(paths) == 0 {
+	if s.HasBaseline() && len(paths) == 0 && len(s.Corpus().Config.Principles) == 0 {
 		return fmt.Errorf("%s already exists, so nothing was written; to replace it, run atelier baseline write%s",
 			check.BaselineFile, workspace.RootFlag(o.root))
 	}
@@ -65,11 +69,7 @@ func (o *adoptOptions) run(ctx context.Context, paths []string) error {
 	}
 	found.Result = found.Filter(func(i int) bool { return check.IsErrorOrWarning(found.Diagnostics[i]) })
 	var files []source.Change
-	text := describeProposals(plan.Proposals)
-	for _, name := range plan.WithoutRules {
-		text += fmt.Sprintf("%s has no rules of this form. To add it, run:\n  atelier adopt %[1]s%s\n\n",
-			plaintext.SafeLine(name), workspace.RootFlag(o.root))
-	}
+	text := describeAdoption(plan, workspace.RootFlag(o.root))
 	if plan.Settings.Path != "" {
 		files = append(files, plan.Settings)
 		file := s.Workspace().DisplayPath(config.FileName)
@@ -79,6 +79,10 @@ func (o *adoptOptions) run(ctx context.Context, paths []string) error {
 	text += fmt.Sprintf("Found %s.\n%s", summary, report.Statistics(found))
 	if err := o.print(text); err != nil || o.dryRun {
 		return err
+	}
+	if s.HasBaseline() && plan.Settings.Path == "" {
+		o.note("Nothing was written, because %s already has an entry for these files.", config.FileName)
+		return nil
 	}
 	if !s.HasBaseline() { // a second run must not accept new mistakes
 		baseline, err := plan.After.AcceptFindings(ctx)
@@ -92,31 +96,6 @@ func (o *adoptOptions) run(ctx context.Context, paths []string) error {
 	}
 	o.firstSteps(len(found.Diagnostics) > 0, plan.After.Corpus().HasDomains())
 	return nil
-}
-
-// describeProposals shows the best proposals, each with some of its titles.
-func describeProposals(proposals []scaffold.Proposal) string {
-	const maxProposals = 3
-	const maxTitles = 3
-	var b strings.Builder
-	for i, p := range proposals[:min(len(proposals), maxProposals)] {
-		if i == 1 {
-			fmt.Fprintf(&b, "If that is wrong, change the entry in %s. Other choices:\n\n", config.FileName)
-		}
-		rules := plaintext.Count(len(p.Titles), "rule")
-		files := plaintext.Count(len(p.Paths), "file")
-		fmt.Fprintf(&b, "%s in %s (%s)\n", rules, files, strings.Join(p.Selector.Lines()[1:], ", "))
-		samples := min(len(p.Titles), maxTitles)
-		for n := range samples {
-			title := p.Titles[n*len(p.Titles)/samples]
-			fmt.Fprintf(&b, "  %s\n", plaintext.SafeLine(plaintext.Shorten(title, 76)))
-		}
-		b.WriteString("\n")
-	}
-	if len(proposals) > 0 {
-		b.WriteString("To leave out sections or files, add “skip: [Heading]” or a glob such as \"!a.md\".\n\n")
-	}
-	return b.String()
 }
 
 // firstSteps tells the user what to do after adopting atelier.
