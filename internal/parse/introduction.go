@@ -2,7 +2,6 @@ package parse
 
 import (
 	"sort"
-	"strings"
 
 	"atelier/internal/base/plaintext"
 )
@@ -39,12 +38,12 @@ func (d *Document) introductions() introductions {
 	return found
 }
 
-// asIntroduction returns a paragraph, or its last sentence if it is long.
+// asIntroduction returns a paragraph, or its last sentence if it is very long.
 func (d *Document) asIntroduction(b *Block) Lead {
 	const maxLength = 1000 // bytes, because some formats repeat it for each item
 	text := b.Prose.Text
 	words := Range{0, len(text)}
-	if sentences := b.Prose.Sentences(); len(sentences) > 1 && len(strings.Fields(text)) > maxLeadWords {
+	if sentences := b.Prose.Sentences(); len(sentences) > 1 && len(text) > maxLength {
 		words = sentences[len(sentences)-1]
 	}
 	if words.End-words.Start > maxLength {
