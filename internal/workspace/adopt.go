@@ -103,6 +103,10 @@ func (s *Snapshot) readNamed(ctx context.Context, settings []byte, args []string
 	edited := config.AddSelector(settings, probe)
 	_, err := s.workspace.parseConfig(inputFile{content: edited})
 	if err != nil || s.workspace.options.ConfigFile != "" {
+		named.documents = selectable(s.corpus, probe)
+		if s.isAdopted(named.documents) {
+			return named, nil // nothing needs editing
+		}
 		return nil, fmt.Errorf("cannot edit %s; add an entry such as this one yourself:\n%s",
 			cmp.Or(s.workspace.options.ConfigFile, config.FileName), config.AddSelector(nil, probe))
 	}

@@ -19,7 +19,7 @@ func RequireAdoptable(paths ...string) error {
 		parent := ""
 		for element := range strings.SplitSeq(filepath.ToSlash(name), "/") {
 			if agentPlaces[element] || agentPlaces[parent+"/"+element] {
-				return AgentRulesError(name, "it writes such files, but doesn't read them")
+				return AgentRulesError(name, "it only writes such files")
 			}
 			isHidden = isHidden || (strings.HasPrefix(element, ".") && strings.Trim(element, ".") != "")
 			parent = element
@@ -37,7 +37,8 @@ func RequireAdoptable(paths ...string) error {
 
 // AgentRulesError says why atelier can't adopt a path with the rules of a coding agent, and what to do instead.
 func AgentRulesError(name, reason string) error {
-	return fmt.Errorf("%s has the rules of a coding agent, and atelier can't adopt them: %s; "+
-		"move the rules to .md files in a folder such as standards, adopt that folder, and run atelier agents sync",
+	return fmt.Errorf("%s has the rules of a coding agent.\natelier can't adopt them, because %s.\n"+
+		"Move the rules to .md files in a folder such as standards, and then run:\n"+
+		"  atelier adopt standards\n  atelier agents sync",
 		name, reason)
 }
