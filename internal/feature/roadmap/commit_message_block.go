@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"atelier/internal/base/xslices"
@@ -126,11 +127,34 @@ func (b Block) value(name string) string {
 // String returns the block as YAML.
 func (b Block) String() string { return strings.Join(b, "\n") + "\n" }
 
+// subjectPhase matches the phase in a subject such as "docs(P02): complete messaging".
+var subjectPhase = regexp.MustCompile(`^\w+\(P0*(\d+)\)!?:`)
+
+// Shipped returns the phase of a message's block if an earlier commit has closed it, or else nil. That is true if
+// the phase is complete, and phase.json or the subject is at another one. The plan must have a state.
+func (l *Plan) Shipped(message string) *Phase {
+	p := l.phaseOf(ReadBlock(message))
+	if p == nil || !p.Done() {
+		return nil
+	}
+	subject := subjectPhase.FindStringSubmatch(message)
+	namesOther := subject != nil && subject[1] != strconv.Itoa(p.Place.Phase)
+	if namesOther || l.State.place.Compare(p.Place) > 0 {
+		return p
+	}
+	return nil
+}
+
+// phaseOf returns the phase that a block names, or nil.
+func (l *Plan) phaseOf(b Block) *Phase {
+	place, _ := corpus.ParseSince(b.value("milestone:") + " P" + b.value("phase:"))
+	return l.Phase(place)
+}
+
 // Closing returns the phase that a block closes, and the expected block. That is the phase in the block if it
 // is complete, or else the next one according to phase.json. The plan must have phases and a state.
 func (l *Plan) Closing(b Block) (*Phase, Block) {
-	place, _ := corpus.ParseSince(b.value("milestone:") + " P" + b.value("phase:"))
-	p := l.Phase(place)
+	p := l.phaseOf(b)
 	if p == nil || !p.Done() {
 		p = l.Phase(l.State.place)
 		if next := l.next(); next != nil && (p == nil || l.State.Complete()) {

@@ -28,8 +28,8 @@ func newPhaseVerify(a *app) *cobra.Command {
 		Short: "Check the message of a commit that closes a phase",
 		Long: `Compares the ---ci--- block in a commit message with the roadmap, phase.json,
 the requirements, and the files. If something is wrong, the command prints a
-diff that corrects it. A message without a block is fine, so you can use this
-command as a commit-msg hook:
+diff that corrects it. It refuses the block of a phase that has already shipped.
+A message without a block is fine, so you can use it as a commit-msg hook:
 
   #!/bin/sh
   exec atelier phase verify --message "$1"
@@ -76,6 +76,9 @@ func (o *phaseVerifyOptions) run(ctx context.Context, _ []string) error {
 	case s.Problem != nil:
 		return fmt.Errorf("cannot check the block: %s", s.Problem.Message)
 	}
+	if shipped := l.Shipped(file.Text); shipped != nil {
+		return o.refuseCopy(l, shipped, file.Path, block)
+	}
 	verified := "the block"
 	if ids := l.Unverifiable(block); len(ids) > 0 {
 		verified = "the rest of the block"
@@ -95,6 +98,21 @@ func (o *phaseVerifyOptions) run(ctx context.Context, _ []string) error {
 	}
 	o.note("%s is correct: it closes %s", verified, phase.ID)
 	return nil
+}
+
+// refuseCopy prints the block of the next phase to close, in place of one that was copied from a shipped phase.
+func (o *phaseVerifyOptions) refuseCopy(
+	l *roadmap.Plan, shipped *roadmap.Phase, name string, block roadmap.Block,
+) error {
+	next, want := l.Closing(nil)
+	if next == shipped {
+		return failWithFindings("%s has already shipped; add the next phase to the roadmap, or remove the block",
+			shipped.ID)
+	}
+	if err := o.print(textdiff.Unified(name, block.String(), want.String())); err != nil {
+		return err
+	}
+	return failWithFindings("%s has already shipped; to close %s, correct the block", shipped.ID, next.ID)
 }
 
 // maxMessage limits the size of a commit message, in bytes.
