@@ -1,7 +1,19 @@
 # yaml-language-server: $schema=docs/schema/config.schema.json
 pages: [PERSONAS.md, docs/**/*.md]
 severity:
+  derivation/empty-section: error
+  derivation/missing-header: error
+  derivation/unused-principle: warning
+  derivation/wrong-base: error
+  principle/empty: error
+  principle/malformed-heading: error
+  table/invalid-cell: error
   trace/missing-sentence: error
+  trace/missing-table: error
+  trace/no-reason: error
+  trace/order: warning
+  violation/missing-table: error
+  violation/uncovered-principle: error
 ignores:
   - rule: link/dangling
     paths: docs/**

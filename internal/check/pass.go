@@ -84,10 +84,21 @@ func (p *Pass) Report(d *diag.Diagnostic) {
 	if d.Tier == 0 {
 		d.Tier = p.rule.Tier
 	}
+	if d.Fix != nil && p.isOptional(d) {
+		fix := *d.Fix
+		fix.Safe = false
+		d.Fix = &fix
+	}
 	if d.Severity > diag.Info && p.isUncertain(d) {
 		d.Severity = diag.Info
 	}
 	p.found = append(p.found, d)
+}
+
+// isOptional reports whether a finding is about a form that authors may keep, so that --fix must not change it.
+func (p *Pass) isOptional(d *diag.Diagnostic) bool {
+	configured, _ := p.Config.SeverityOf(d.Rule)
+	return d.Severity == diag.Info && configured <= diag.Info && p.Corpus.IsStrict(d.File.Path)
 }
 
 // belongsToSource reports whether a finding is about the text of an imported file, which only its source can fix.

@@ -32,6 +32,9 @@ type Rule struct {
 	Syntax bool
 	// Heuristic marks a rule that guesses, and so is often wrong in trees without domains.
 	Heuristic bool
+	// MeansUnchecked marks a rule whose findings say that other checks are off, because atelier doesn't read a file
+	// or a table. A baseline never accepts such a finding. See [MeansUnchecked].
+	MeansUnchecked bool
 	// Inputs returns the parts of a corpus that the rule needs, so that deleting one can be reported. It may be nil.
 	Inputs func(*corpus.Corpus) []Input
 }

@@ -55,8 +55,8 @@ type Report struct {
 // The reports of the rules that several tables share.
 var (
 	invalidCell = Report{Rule: "table/invalid-cell"}
-	// A row without its explanation still counts, so the error explains few others.
-	unexplainedRow  = Report{Rule: invalidCell.Rule, Tier: diag.TierComparisons}
+	// A row without its explanation still counts.
+	unexplainedRow  = Report{Rule: invalidCell.Rule, Severity: diag.Info, Tier: diag.TierComparisons}
 	unknownDuty     = Report{Rule: invalidCell.Rule, Severity: diag.Warning, Tier: diag.TierCitations}
 	duplicateKey    = Report{Rule: "table/duplicate"}
 	duplicateText   = Report{Rule: duplicateKey.Rule, Severity: diag.Warning, Tier: diag.TierLast}
@@ -130,7 +130,7 @@ type Column struct {
 	// Required means that the table must have the column, and Filled that its cells can't be
 	// empty. No two rows have the same value in a Unique column.
 	Required, Filled, Unique bool
-	// Recommended means that the column's rule warns about a table without the column.
+	// Recommended means that the column's rule reports a table without the column.
 	Recommended bool
 	// Words lists the allowed values for the type Words.
 	Words []string

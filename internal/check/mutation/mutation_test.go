@@ -266,12 +266,27 @@ func describe(m Mutant, files map[string][]byte) string {
 }
 
 func (b *bench) load(files map[string][]byte) *corpus.Corpus {
-	c, err := b.loader.Load(context.Background(), uncopied{corpustest.FS(files)}, config.Default())
+	c, err := b.loader.Load(context.Background(), uncopied{corpustest.FS(files)}, ownSeverities())
 	if err != nil {
 		panic(err) // the files lie in memory
 	}
 	return c
 }
+
+// ownSeverities returns the default settings with the severities of this repository.
+var ownSeverities = sync.OnceValue(func() *config.Config {
+	data, err := os.ReadFile(filepath.Join("../../..", config.FileName))
+	if err != nil {
+		panic(err)
+	}
+	own, err := config.Parse(config.FileName, data, check.KnownNames(workspace.Rules()))
+	if err != nil {
+		panic(err)
+	}
+	cfg := config.Default()
+	cfg.Severity = own.Severity
+	return cfg
+})
 
 // uncopied are files that are read as they lie in memory: most are the same in
 // all mutants, and nothing writes to them.

@@ -146,7 +146,7 @@ func compareAcknowledgement(c *corpus.Corpus, a *corpus.Acknowledgement) *diag.D
 			Help("swap the two paths, or remove the row")
 	}
 	cell := a.Cell("decision")
-	if cell == nil || len(c.Registers) == 0 {
+	if cell == nil || cell.Prose.Text == "" || len(c.Registers) == 0 {
 		return nil
 	}
 	if len(cell.Mentions) == 0 {

@@ -165,13 +165,12 @@ func declaredPrinciples(d *corpus.Document) map[*corpus.Principle]bool {
 
 func derivationUnusedPrinciple(p *check.Pass, d *corpus.Document) {
 	done := maps.Clone(bodyUseOf(p, d).named)
-	for i, m := range slices.Concat(d.Header.Primary, d.Header.Also) {
+	for _, m := range slices.Concat(d.Header.Primary, d.Header.Also) {
 		for _, principle := range principlesAt(d, m) {
 			if !done[principle] {
 				done[principle] = true
 				p.Report(diag.At(d.File, m.Span, principle.Name()).
 					About(d.Path).
-					InfoIf(i >= len(d.Header.Primary)).
 					Say("the header lists %s, but the text never cites it", fullName(principle)).
 					Help("cite %s where the text applies it, or remove it from the header", principle.ID()).
 					With(atPrinciple(principle)))

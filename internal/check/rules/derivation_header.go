@@ -21,7 +21,6 @@ func derivationMissingHeader(p *check.Pass, d *corpus.Document) {
 		found := diag.At(d.File, d.Header.Span, "").
 			About(d.Domain.First.Path).
 			Say("the derivation header doesn't name any principles")
-		found.Severity = diag.Warning
 		p.Report(found.Help("add a sentence such as “Applies P1 (Title) primarily.”"))
 	}
 }
@@ -147,9 +146,10 @@ func wrongBase(d *corpus.Document) *diag.Diagnostic {
 		named := quotedBase(d)
 		switch {
 		case base == nil && named != nil:
-			return diag.At(d.File, named.Span, named.Path).Say("%s", otherPhrase(named))
+			return diag.At(d.File, named.Span, named.Path).Say("%s", otherPhrase(named)).InfoIf(true)
 		case base == nil:
-			return diag.At(d.File, point(h.Span.Start), "").Say("the derivation header doesn't name %s", first.Path)
+			return diag.At(d.File, point(h.Span.Start), "").InfoIf(true).
+				Say("the derivation header doesn't name %s", first.Path)
 		case base.Target != first:
 			return diag.At(d.File, base.Span, base.Path).Say(otherDomain, base.Text, first.Path)
 		}
@@ -163,10 +163,13 @@ func wrongBase(d *corpus.Document) *diag.Diagnostic {
 	if ref == nil {
 		shortened := strings.HasSuffix(first.Path, "/"+strings.TrimSuffix(h.Base.Path, ".md")+".md")
 		return found.Say("the document derives from “%s”, which isn't a document in this corpus", h.Base.Text).
-			SafeIf(shortened)
+			SafeIf(shortened).InfoIf(shortened)
 	}
 	// With another domain as its base, the numbers in the document may mean that domain's principles.
-	return found.Say(otherDomain, ref.Text, first.Path).NoFixIf(ref.Domain != nil && ref.Domain != d.Domain)
+	// Deriving from the core document or from a neighbor contradicts nothing.
+	isCompatible := ref.Domain == d.Domain || (ref.Target != nil && ref.Target.Kind == corpus.KindCore)
+	return found.Say(otherDomain, ref.Text, first.Path).InfoIf(isCompatible).
+		NoFixIf(ref.Domain != nil && ref.Domain != d.Domain)
 }
 
 // quotedBase returns a path to the domain's first principles in a block quote below the title, or nil.

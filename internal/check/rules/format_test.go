@@ -12,6 +12,7 @@ import (
 	"atelier/internal/check"
 	"atelier/internal/check/checktest"
 	"atelier/internal/feature/matrix"
+	"atelier/internal/feature/scaffold"
 	"atelier/internal/workspace"
 )
 
@@ -36,10 +37,11 @@ const formatRoadmap = `# Roadmap
 | ATELIER-2 | Sample | v0.2 P1 | complete |
 `
 
-// formatCorpus returns the base corpus with a roadmap, a matrix, and a rejected decision.
+// formatCorpus returns the base corpus with strict settings, a roadmap, a matrix, and a rejected decision.
 func formatCorpus(t *testing.T) map[string][]byte {
 	files := sample(t, rowOne, rowOne)
 	add := func(name, text string) { files[name] = slices.Concat(files[name], []byte(text)) }
+	add("atelier.yaml", scaffold.StrictConfig)
 	add("ROADMAP.md", formatRoadmap)
 	add("review/decisions.md", "| D-002 | Links go both ways | rejected | v0.2 P1 | |\n")
 	add("MANIFEST.md", "| `matrix/principles-matrix.md` | Principles Matrix | v0.2 P1 | complete |\n")

@@ -50,7 +50,7 @@ func circularReasons(p *check.Pass, d *corpus.Document) {
 			why := strings.TrimSuffix(folded(t.Text(row, "Why")), ".")
 			_, title, _ := strings.Cut(name, " ")
 			if why != "" && (why == name || why == title || why == folded(t.Text(row, "Core"))) {
-				found := diag.At(d.File, CellSpan(t.Cell(row, "Why")), why)
+				found := diag.At(d.File, CellSpan(t.Cell(row, "Why")), why).InfoIf(true)
 				found.Tier = placeholderTier
 				p.Report(found.Say("this reason only repeats another cell of the row").
 					Help("explain how the principle follows from its core principles"))
@@ -64,12 +64,14 @@ func circularReasons(p *check.Pass, d *corpus.Document) {
 const placeholderTier = diag.TierComparisons
 
 // reportPlaceholder reports a part of a block if it is a placeholder. what names the missing text.
-func reportPlaceholder(p *check.Pass, d *corpus.Document, b *parse.Block, start, end int, what string) {
+func reportPlaceholder(
+	p *check.Pass, d *corpus.Document, b *parse.Block, start, end int, what string, isRequired bool,
+) {
 	text := b.Prose.Text[start:end]
 	if !isPlaceholder(text) || !p.Corpus.IsStrict(d.Path) {
 		return
 	}
-	found := diag.At(d.File, b.Prose.Span(start, end), text)
+	found := diag.At(d.File, b.Prose.Span(start, end), text).InfoIf(!isRequired)
 	found.Tier = placeholderTier
 	p.Report(found.Say("%s is a placeholder", InQuotes(text)).Help("write the %s", what))
 }
@@ -81,7 +83,7 @@ func placeholderCells(p *check.Pass, d *corpus.Document) {
 			for _, row := range t.Rows {
 				// The manifest's titles are copies.
 				if cell := t.Cell(row, column); cell != nil && t.Schema.Name != corpus.ManifestSchema {
-					reportPlaceholder(p, d, cell, 0, len(cell.Prose.Text), what)
+					reportPlaceholder(p, d, cell, 0, len(cell.Prose.Text), what, column == "Violation")
 				}
 			}
 		}
@@ -97,7 +99,7 @@ func placeholderStatements(p *check.Pass, d *corpus.Document) {
 		explained = append(explained, def.Section.DerivesFrom...)
 		i := firstBlockAt(d, def.Statement.Start)
 		if i < len(d.Blocks) && d.Blocks[i].Kind == parse.ParagraphBlock {
-			reportPlaceholder(p, d, d.Blocks[i], 0, d.Blocks[i].Prose.Sentence(0).End, "statement of "+def.ID)
+			reportPlaceholder(p, d, d.Blocks[i], 0, d.Blocks[i].Prose.Sentence(0).End, "statement of "+def.ID, true)
 		}
 	}
 	for _, r := range d.Relations {
@@ -105,6 +107,6 @@ func placeholderStatements(p *check.Pass, d *corpus.Document) {
 	}
 	for _, m := range explained {
 		start, end := m.Parenthesis()
-		reportPlaceholder(p, d, m.Block, start, end, "reason")
+		reportPlaceholder(p, d, m.Block, start, end, "reason", false)
 	}
 }

@@ -100,9 +100,13 @@ func (b *definitionSet) malformed(def *parse.Definition) *diag.Diagnostic {
 	written := strings.TrimSpace(b.file.Slice(line))
 	d := diag.At(b.file, def.NumberSpan, id).About(b.file.Path)
 	if def.Title == "" {
+		d.Severity = diag.Error
 		return d.Say("the heading “%s” has no title", written).Help("add the principle's title after its number")
 	}
 	d.Fix = b.rightForm(def, line)
+	if def.Section.Block.Kind != parse.HeadingBlock || (d.Fix != nil && !d.Fix.Safe) {
+		d.Severity = diag.Error // readers see no heading, or atelier may misread the title
+	}
 	return d.Say("“%s” should read “### %s. %s”: %s", written, id, def.Title, def.Malformed).
 		Help("use “###”, the number, a period, and the title")
 }

@@ -156,20 +156,9 @@ func (t *tableChecks) requires(d *corpus.Document, s *corpus.Schema) bool {
 
 func (t *tableChecks) missingTable(d *corpus.Document, s *corpus.Schema) {
 	found := diag.At(d.File, missingTablePlace(d, s.Heading), "").About(d.Path)
-	found.Severity = missingTableSeverity(d)
 	t.report(s.Report(corpus.MissingTable), found.
 		Say("%s has no %s", InQuotes(cmp.Or(d.Title, d.Path)), s.Title).
 		Help("add a table with the header “%s”", s.Header()))
-}
-
-// missingTableSeverity returns the severity for a document that lacks a table, or zero for the
-// rule's default. Losing all violations is as wrong as losing one. But documents without a trace
-// table or a manifest row may not have adopted the format yet.
-func missingTableSeverity(d *corpus.Document) diag.Severity {
-	if d.Row != nil && len(d.TablesOf("trace")) > 0 {
-		return diag.Error
-	}
-	return 0
 }
 
 // missingTablePlace returns where a document should have a table: the section with a heading about it, or
@@ -255,7 +244,6 @@ func (t *tableChecks) columns(table *corpus.Table) {
 				Say("the column %s must be named “%s”", InQuotes(cell.Prose.Text), column.Name).
 				Help("rename the column")
 		} else if column.Recommended {
-			found.Severity = diag.Warning
 			found.Tier = diag.TierLast
 			t.report(column.Report, found)
 			continue
@@ -372,7 +360,6 @@ func (t *tableChecks) missingRows(d *corpus.Document, s *corpus.Schema, tables [
 	header := tables[0].Header[0].Span
 	if rows == 0 {
 		empty := diag.At(d.File, header, "")
-		empty.Severity = missingTableSeverity(d)
 		t.report(s.Report(corpus.MissingTable), empty.Say("the %s has no rows", s.Title).Help("add a row to the table"))
 		return
 	}

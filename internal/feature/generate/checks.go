@@ -21,6 +21,8 @@ var Checks = check.Catalog{
 			Tier:     diag.TierComparisons,
 			Document: unknownBlocks,
 			Corpus:   generatedMarkers,
+
+			MeansUnchecked: true,
 		},
 		{
 			Name:     "generated/stale",

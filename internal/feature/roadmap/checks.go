@@ -39,7 +39,7 @@ var Checks = check.Catalog{
 		{
 			Name:     "roadmap/unknown-phase",
 			Summary:  "the manifest names a phase that isn't in the roadmap",
-			Severity: diag.Warning,
+			Severity: diag.Error,
 			Tier:     diag.TierLast,
 			Corpus:   roadmapUnknownPhase,
 		},
@@ -50,6 +50,8 @@ var Checks = check.Catalog{
 			Tier:      diag.TierLast,
 			Heuristic: true, // other projects have roadmaps in their own format
 			Document:  roadmapUnreadPhase,
+
+			MeansUnchecked: true,
 		},
 	},
 	Extensions: map[string]func(*check.Pass){

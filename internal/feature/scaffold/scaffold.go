@@ -145,9 +145,17 @@ func checkTitles(titles []string) error {
 	return nil
 }
 
-// Corpus returns the files of a new corpus in fsys. See [Missing] for files that exist.
+// StrictConfig is the atelier.yaml of a new corpus. It requires the optional parts of the format.
+//
+//go:embed templates/atelier.yaml
+var StrictConfig string
+
+// Corpus returns the files of a new corpus in fsys. It keeps existing settings. See [Missing] for other files.
 func Corpus(fsys fs.FS) ([]source.Change, error) {
 	files := draftCorpus()
+	if _, err := fs.Lstat(fsys, config.FileName); errors.Is(err, fs.ErrNotExist) {
+		files = append(files, source.Change{Path: config.FileName, New: []byte(StrictConfig)})
+	}
 	if _, err := fs.Lstat(fsys, ".gitignore"); errors.Is(err, fs.ErrNotExist) {
 		files = append(files, source.Change{Path: ".gitignore", New: []byte("/_site/\n")})
 	}

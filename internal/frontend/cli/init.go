@@ -30,7 +30,8 @@ func newInit(a *app) *cobra.Command {
 		Short: "Create a corpus: core principles, a manifest, and empty registers",
 		Long: `Creates the files of a new corpus: eight core principles to adapt, a manifest
 that lists your documents, and registers of anti-patterns and decisions. If one
-of the files exists, init stops and writes nothing.
+of the files exists, init stops and writes nothing. Unless you have settings, it
+also writes an atelier.yaml that requires the optional parts of the format.
 
 With --ci, init writes only a file that runs "atelier check" in CI.`,
 		Example: `  atelier init                 # in the current folder
