@@ -12,6 +12,7 @@ import (
 	"atelier/internal/base/diag"
 	"atelier/internal/base/jsonio"
 	"atelier/internal/base/source"
+	"atelier/internal/corpus"
 )
 
 // BaselineFile is the default name of a baseline, in the corpus root.
@@ -79,6 +80,17 @@ var (
 	missingComma = regexp.MustCompile(`\}(\s*\n\s*)\{`)
 	lastComma    = regexp.MustCompile(`\},(\s*)\]`)
 )
+
+// MeansUnchecked reports whether a finding says that a check is off, so that accepting it would hide future mistakes.
+// An ordinary page that can't be read doesn't count, because no other check depends on it.
+func MeansUnchecked(c *corpus.Corpus, rules []*Rule, d *diag.Diagnostic) bool {
+	i := slices.IndexFunc(rules, func(r *Rule) bool { return r.Name == d.Rule })
+	if i < 0 || !rules[i].MeansUnchecked {
+		return false
+	}
+	document := c.Document(d.File.Path)
+	return rules[i].Group() != "source" || document == nil || !document.IsOrdinaryPage()
+}
 
 // NewBaseline returns a baseline that accepts the given findings.
 func NewBaseline(ds []*diag.Diagnostic, fingerprints []string) *Baseline {

@@ -8,8 +8,10 @@ import (
 	"io/fs"
 	"path/filepath"
 
+	"atelier/internal/base/diag"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 )
 
@@ -39,9 +41,12 @@ type BaselineUpdate struct {
 	source.Change
 	// Entries is the number of accepted findings after the change.
 	Entries int
+	// Unchecked are the findings that say that a check is off. A baseline never accepts them.
+	Unchecked []*diag.Diagnostic
 }
 
 // AcceptFindings returns a baseline with all errors and warnings, including those that others hide.
+// It leaves out those that say that a check is off.
 func (s *Snapshot) AcceptFindings(ctx context.Context) (*BaselineUpdate, error) {
 	switch err := s.baselineFile.err; {
 	case errors.Is(err, safefs.ErrLink):
@@ -55,8 +60,14 @@ func (s *Snapshot) AcceptFindings(ctx context.Context) (*BaselineUpdate, error) 
 	if err != nil {
 		return nil, err
 	}
-	result = result.Filter(func(i int) bool { return check.IsErrorOrWarning(result.Diagnostics[i]) })
-	return s.updateBaseline(check.NewBaseline(result.Diagnostics, result.Fingerprints))
+	rules := allRules()
+	meansUnchecked := func(d *diag.Diagnostic) bool { return check.MeansUnchecked(s.corpus, rules, d) }
+	accepted := result.Filter(func(i int) bool {
+		return check.IsErrorOrWarning(result.Diagnostics[i]) && !meansUnchecked(result.Diagnostics[i])
+	})
+	update, err := s.updateBaseline(check.NewBaseline(accepted.Diagnostics, accepted.Fingerprints))
+	update.Unchecked = xslices.Filter(result.Diagnostics, meansUnchecked)
+	return update, err
 }
 
 // PruneBaseline returns the baseline without its stale entries, or nil if all entries are needed.

@@ -84,17 +84,18 @@ func (o *adoptOptions) run(ctx context.Context, paths []string) error {
 		o.note("Nothing was written, because %s already has an entry for these files.", config.FileName)
 		return nil
 	}
+	baseline, err := plan.After.AcceptFindings(ctx)
+	if err != nil {
+		return err
+	}
 	if !s.HasBaseline() { // a second run must not accept new mistakes
-		baseline, err := plan.After.AcceptFindings(ctx)
-		if err != nil {
-			return err
-		}
 		files = append(files, baseline.Change)
 	}
 	if err := o.apply(s.Workspace(), append(files, s.IgnoreSite()...)); err != nil {
 		return err
 	}
 	o.firstSteps(len(found.Diagnostics) > 0, plan.After.Corpus().HasDomains())
+	o.noteUnchecked(baseline.Unchecked)
 	return nil
 }
 

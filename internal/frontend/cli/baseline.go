@@ -2,12 +2,16 @@ package cli
 
 import (
 	"context"
+	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
+	"atelier/internal/check/report"
 	"atelier/internal/workspace"
 )
 
@@ -24,7 +28,8 @@ func newBaseline(a *app) *cobra.Command {
 		Short: "Accept the current findings, so that only new ones fail the check",
 		Long: `Use a baseline if your documents already have many findings. "write" records
 all current errors and warnings in a file. Commit this file. After that,
-"atelier check" fails only for new findings.
+"atelier check" fails only for new findings. A finding that means that a check
+is off, such as an unreadable manifest, is never recorded.
 
 After you fix a finding, run "atelier baseline prune" to remove its entry.`,
 		Example: `  atelier baseline write
@@ -118,5 +123,22 @@ func (o *baselineOptions) save(s *workspace.Snapshot, update *workspace.Baseline
 		return err
 	}
 	o.note("%s accepts %s", update.Path, plaintext.Count(update.Entries, "finding"))
+	o.noteUnchecked(update.Unchecked)
 	return nil
+}
+
+// noteUnchecked says which checks are off, and how to turn them on.
+func (a *app) noteUnchecked(found []*diag.Diagnostic) {
+	const maxShown = 10
+	if len(found) == 0 {
+		return
+	}
+	lines := []string{"\nHowever, some checks are off. A baseline doesn't accept that, so fix these findings:"}
+	for _, d := range found[:min(len(found), maxShown)] {
+		lines = append(lines, "  "+report.Concise(d), "    help: "+plaintext.SafeLine(d.Hint))
+	}
+	if more := len(found) - maxShown; more > 0 {
+		lines = append(lines, fmt.Sprintf("  and %d more; to see them, run atelier check --infos", more))
+	}
+	a.warn("%s", strings.Join(lines, "\n"))
 }
