@@ -425,3 +425,12 @@ func (p *Principle) Caption() string {
 	slices.Reverse(headings)
 	return strings.Join(headings, " › ")
 }
+
+// Context returns the caption and the introduction of a selected rule on one line, or "".
+func (p *Principle) Context() string {
+	caption := p.Caption()
+	if caption == "" || p.Introduction.Text == "" {
+		return caption + p.Introduction.Text
+	}
+	return caption + " › " + p.Introduction.Text
+}

@@ -46,16 +46,20 @@ func (s *builder) ruleList(d *corpus.Domain) view {
 	}
 	for _, p := range d.Principles {
 		caption := catalog.Brief(p.Caption())
-		if n := len(v.Groups); n == 0 || v.Groups[n-1].Title != caption {
-			v.Groups = append(v.Groups, group[row]{ID: fmt.Sprint("A-", n+1), Title: caption})
+		introduction := p.Introduction.Text
+		if n := len(v.Groups); n == 0 || v.Groups[n-1].Title != caption || v.Groups[n-1].Introduction != introduction {
+			id := fmt.Sprint("A-", n+1)
+			v.Groups = append(v.Groups, group[row]{ID: id, Title: caption, Introduction: introduction})
 		}
 		r := s.principleRow(url, p, catalog.ShownID(p))
 		r.Below = catalog.Brief(p.Lead().Text)
 		last := &v.Groups[len(v.Groups)-1]
 		last.Entries = append(last.Entries, r)
 	}
-	for i := range v.Groups {
-		v.Groups[i].Title = cmp.Or(v.Groups[i].Title, "Principles")
+	if len(v.Groups) > 1 {
+		for i := range v.Groups {
+			v.Groups[i].Title = cmp.Or(v.Groups[i].Title, "Principles")
+		}
 	}
 	return v
 }

@@ -120,23 +120,15 @@ func (e Export) writeCSV(w io.Writer) error {
 			start := []string{d.Key, principleID(p.Principle), title, lead, e.Link(p.Principle)}
 			if len(p.Violations) == 0 {
 				source := principleSource(p.Principle)
-				rows = append(rows, append(start, "", "", source, p.exceptionCell(nil), p.context()))
+				rows = append(rows, append(start, "", "", source, p.exceptionCell(nil), p.Context()))
 			}
-			rows = append(rows, p.csvRows(start, p.context())...)
+			rows = append(rows, p.csvRows(start, p.Context())...)
 		}
 		rows = append(rows, d.Other.csvRows([]string{d.Key, "", "", "", ""}, "")...)
 	}
 	out := csv.NewWriter(w)
 	out.UseCRLF = true // RFC 4180
 	return out.WriteAll(xslices.Map(rows, func(row []string) []string { return xslices.Map(row, escapeFormula) }))
-}
-
-// context returns the caption and the introduction of a principle on one line, or "".
-func (p *Principle) context() string {
-	if p.Caption == "" || p.Introduction.Text == "" {
-		return p.Caption + p.Introduction.Text
-	}
-	return p.Caption + " › " + p.Introduction.Text
 }
 
 // csvRows returns a row for each violation, which starts with the cells of the principle.

@@ -270,7 +270,8 @@ func hostileInputs() map[string]func(size int) map[string]string {
 		}
 	}
 	selected("h2", "", "## R-%d: Wait\n\nA wait has an end, as in R-0.\n\n")
-	selected("item", "", "- End each wait. See [part %d](gone.md).\n")
+	introduction := "## " + strings.Repeat("Waits ", 2000) + "\n\n" + strings.Repeat("Status: open ", 2000) + "\n\n"
+	selected("item", introduction, "- End each <wait>. See [part %d](gone.md).\n")
 	selected("paragraph", "", "A wait MUST end after %d seconds.\n\n")
 	selected("row", "| Id | Rule |\n|--|--|\n", "| 1.%d | End each wait. |\n")
 	out["domains"] = func(size int) map[string]string {
