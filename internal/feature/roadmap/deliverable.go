@@ -52,7 +52,8 @@ func (l *Plan) deliverables(cell *parse.Block, most int) []*Deliverable {
 		_, code := cell.Prose.InCode(at[0])
 		_, linked := cell.Prose.InLink(at[0])
 		looksLikePath := (code || strings.Contains(word, "/")) && !strings.Contains(word, "//")
-		if linked || !looksLikePath || strings.Count(word, "{") > 1 || !pathEnd.MatchString(word) {
+		isPattern := strings.ContainsAny(word, "*<")
+		if linked || isPattern || !looksLikePath || strings.Count(word, "{") > 1 || !pathEnd.MatchString(word) {
 			continue
 		}
 		before, list, _ := strings.Cut(word, "{")
