@@ -21,6 +21,9 @@ func (c *Corpus) findCore() {
 		if !definesCores(d) || !c.mayBeCore(d) {
 			return false
 		}
+		if c.collectionFolder(d.Path) != "" && headingsOnlyCite(d) && onlyApplies(d) {
+			return false // a guide
+		}
 		return config.DomainOf(d.Path) != "" || (isCited && numbersCores(d) && !c.liesInDomain(d.Path))
 	})
 	if len(candidates) == 0 {
@@ -106,7 +109,7 @@ func headingsOnlyCite(d *Document) bool {
 
 // coreRank returns the signs that a document is the core document, the strongest first.
 func coreRank(d *Document) []int {
-	signs := []bool{len(d.Principles) == 0, config.DomainOf(d.Path) != "", !headingsOnlyCite(d)}
+	signs := []bool{len(d.Principles) == 0, !headingsOnlyCite(d), config.DomainOf(d.Path) != ""}
 	rank := make([]int, len(signs))
 	for i, sign := range signs {
 		if sign {

@@ -39,6 +39,19 @@ func (e *editor) hover(name, after string) string {
 	}](e, "textDocument/hover", e.at(name, after)).Contents.Value
 }
 
+func TestGuideAndCoreOutsideOfDomains(t *testing.T) {
+	const guide = "languages/zig.md"
+	e := startEditor(t, t.TempDir())
+	e.write("AXIOMS.md", "# Axioms\n\n## C1: Correctness\nBe right.\n\n## C2: Clarity\nBe clear.\n")
+	e.write(net, "# Net\n\n### P1. Waits are Bounded\nEvery wait ends. This derives from `C1 Correctness`.\n")
+	e.set(guide, "# Zig\n\nName the timeout (C2).\n\n| Violation | Principle |\n|-|-|\n| Endless poll | Net P1 |\n")
+	definition := call[protocol.Location](e, "textDocument/definition", e.at(guide, "(C"))
+	e.want([]string{e.describe(definition)}, "AXIOMS.md:6 C2: Clarity")
+	e.wantText(e.hover(guide, "Net P"), "Every wait ends.")
+	references := call[[]protocol.Location](e, "textDocument/references", e.at(net, "P1. Wa"))
+	e.want(xslices.Map(references, e.describe), guide+":7 Net P1")
+}
+
 func TestImportedPrinciples(t *testing.T) {
 	e := startEditor(t, t.TempDir())
 	e.write("README.md", "# Service\n")
