@@ -29,6 +29,8 @@ type scope struct {
 	start int
 	// byPath is set if a path or a link names the domain. That is a reference of its own.
 	byPath bool
+	// context is the place of the name in a cell or a heading, if the number takes its domain from there.
+	context source.Span
 }
 
 // inherited returns the scope for the other numbers of a list.
@@ -146,6 +148,11 @@ func (r *resolver) nameEndingAt(prose *parse.Prose, end int) (found *scope) {
 		}
 		text = strings.TrimSuffix(before, " ")
 	}
+	for start := max(0, end-r.c.called.longest); start < end && (found == nil || start < found.start); start++ {
+		if startsName(prose.Text, start) && !strings.HasSuffix(prose.Text[:start], "/") {
+			found = cmp.Or(r.titleScope(prose, start, end), found)
+		}
+	}
 	return found
 }
 
@@ -162,14 +169,32 @@ func (r *resolver) nameStartingAt(prose *parse.Prose, start int) (found *scope) 
 		}
 		text = strings.TrimPrefix(after, " ")
 	}
+	for end := min(len(prose.Text), start+r.c.called.longest); end > start; end-- {
+		if !endsName(prose.Text, end) {
+			continue
+		}
+		if s := r.titleScope(prose, start, end); s != nil && (found == nil || s.span.End > found.span.End) {
+			return s
+		}
+	}
 	return found
+}
+
+// titleScope returns the domain whose title is a range of text, or nil.
+func (r *resolver) titleScope(prose *parse.Prose, start, end int) *scope {
+	name := nameKey(prose.Text[start:end])
+	d := r.c.called.byTitle[name]
+	if d == nil {
+		return nil
+	}
+	return &scope{domain: d, path: d.First.Path, name: strings.Clone(name), span: prose.Span(start, end), start: start}
 }
 
 // nameScope returns the domain that a range of text names, or nil.
 func (r *resolver) nameScope(prose *parse.Prose, start, end int) *scope {
 	name := prose.Text[start:end]
 	if r.c.folder(name) == "" {
-		name = strings.ReplaceAll(strings.ToLower(name), " ", "-")
+		name = nameKey(name)
 	}
 	folder := r.c.folder(name)
 	if folder == "" {

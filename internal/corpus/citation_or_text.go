@@ -24,9 +24,10 @@ func citedInProse(m *parse.Mention, s *scope) bool {
 }
 
 // IsQualified reports whether a citation has the form "billing P4", with a number that can't be a
-// percentile.
+// percentile. In a document about several domains, "Billing P4" counts too.
 func (r *Reference) IsQualified() bool {
-	return r.scope.isPlain(r.Mention) && r.Mention.Number <= maxProseNumber
+	isNamed := r.scope.isPlain(r.Mention) || (r.DomainName() != "" && r.From.usesContext())
+	return isNamed && r.Mention.Number <= maxProseNumber
 }
 
 // notCitation reports whether a mention is part of a phrase that the setting notCitations lists.

@@ -37,7 +37,7 @@ func (d *Document) GivenTitles() map[*parse.Mention]*CitedTitle {
 		}
 	}
 	for _, s := range d.Sections {
-		if s.Annotated() && d.Kind != KindPage {
+		if s.Annotated() && (d.Kind != KindPage || d.usesContext()) {
 			open := len(s.Title) + strings.IndexByte(s.Text[len(s.Title):], '(')
 			g.read(s.Block, open+1, len(s.Text)-1)
 		}

@@ -45,8 +45,10 @@ type Corpus struct {
 	Core  *Document
 	Cores []*Core
 	// HasCores means that the corpus uses core principles: a document defines them, or the text of a
-	// principle or a trace table names them.
+	// principle, a trace table, or the matrix names them.
 	HasCores bool
+	// Matrix is the document of the principles matrix, or nil.
+	Matrix *Document
 	// Manifest is nil if the corpus doesn't have one, or if it only records former names.
 	Manifest *Manifest
 	// Import describes the imported files, or is nil.
@@ -143,8 +145,11 @@ type Principle struct {
 	// Introduction is the text before the list or table of a selected rule, such as "Never do this:". It can reverse
 	// the meaning of the title, as the [Principle.Caption] can, so show both with the title. It may be the zero value.
 	Introduction parse.Lead
-	// Trace is its row in the trace table, or nil.
+	// Trace is the row that gives the order of its core principles and the reason: its row in the trace table, or
+	// else the first of MatrixRows. It is nil if there is neither.
 	Trace *Trace
+	// MatrixRows are its hand-written rows in the matrix.
+	MatrixRows []*Trace
 	// InProse lists the core principles that its text says it derives from.
 	InProse []int
 	// Form is the value of "each" that selected the rule, such as "h2" or "item", or else "".

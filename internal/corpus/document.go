@@ -29,7 +29,7 @@ type Document struct {
 
 	// SchemaTables match a schema. NearTables might, if their first column had the right name.
 	SchemaTables, NearTables []*Table
-	// TraceTable is nil unless the document defines the principles of a domain and has that table.
+	// TraceTable is nil unless the document is the matrix or defines the principles of a domain, and has traces.
 	TraceTable *TraceTable
 	// References are sorted by offset.
 	References []*Reference
@@ -46,6 +46,8 @@ type Document struct {
 	OtherReferences []*Reference
 	// Phases are the P-numbers that mean a phase of the roadmap.
 	Phases []*parse.Mention
+	// WithoutDomain are the bare P-numbers that stay text, because no cell or heading names exactly one domain.
+	WithoutDomain []*parse.Mention
 
 	corpus *Corpus    // see [Document.Namespace]
 	hidden Visibility // only [Corpus.Hiding] sets it
@@ -54,6 +56,8 @@ type Document struct {
 	byAnchor  map[string]*Principle // the selected rules; "" is the whole file
 	byMention []*Reference          // indexed like Mentions
 	byLink    map[*parse.Link]*Reference
+
+	traceTables map[*parse.Table]*Table
 }
 
 // InFormatDomain reports whether the document belongs to a domain in atelier's own format. A document with

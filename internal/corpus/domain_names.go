@@ -10,7 +10,7 @@ import (
 type domainNames struct {
 	// byFolder has names and paths. In both maps, a nil value means that several domains have the key.
 	byFolder, byTitle map[string]*Domain
-	// longest is the length of the longest name or title, in bytes. Paths don't count.
+	// longest is the length of the longest name or title, in bytes, up to a limit. Paths don't count.
 	longest int
 }
 
@@ -41,6 +41,7 @@ func (c *Corpus) indexDomainNames() {
 			names.longest = max(names.longest, len(d.Title()))
 		}
 	}
+	names.longest = min(names.longest, contextBytes)
 	c.called = names
 }
 

@@ -59,6 +59,10 @@ func (c *Corpus) resolveReferences(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+	if c.imported != nil {
+		linkMatrix(c.imported.Matrix)
+	}
+	linkMatrix(c.Matrix)
 	c.linkAntiPatterns()
 	return nil
 }
@@ -67,12 +71,13 @@ func (c *Corpus) resolveReferences(ctx context.Context) error {
 // the names of domains. The kinds and domains of the documents must be known.
 func (c *Corpus) defineNames() {
 	c.indexDomainNames()
+	c.findMatrix()
 	for _, d := range c.Documents {
+		if d.Kind == KindFirstPrinciples || d == c.Matrix {
+			d.readTraces()
+		}
 		if d.Kind == KindRoadmap || (d.Published() && d.hidden != Unlisted) { // a site shows the rows of registers
 			d.readTables()
-		}
-		if d.Kind == KindFirstPrinciples {
-			d.TraceTable = readTraceTable(d.Document)
 		}
 	}
 	for _, glob := range c.Config.Documents() {
@@ -140,7 +145,8 @@ func (c *Corpus) findTopFolders() {
 // usesCores computes HasCores.
 func (c *Corpus) usesCores() bool {
 	namesCores := func(p *Principle) bool { return len(p.InProse) > 0 }
-	return c.Core != nil || slices.ContainsFunc(c.Domains, func(d *Domain) bool {
-		return d.First.TraceTable != nil || slices.ContainsFunc(d.Principles, namesCores)
+	inMatrix := c.Matrix != nil && c.Matrix.TraceTable != nil
+	return c.Core != nil || slices.ContainsFunc(c.FormatDomains(), func(d *Domain) bool {
+		return inMatrix || d.First.TraceTable != nil || slices.ContainsFunc(d.Principles, namesCores)
 	})
 }

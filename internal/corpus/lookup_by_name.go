@@ -164,7 +164,7 @@ func (c *Corpus) lookupDomain(name, rest string) (*Domain, error) {
 			return d, nil
 		}
 	}
-	return nil, nil
+	return c.DomainCalled(name), nil
 }
 
 func (c *Corpus) lookupID(name string) (LookupResult, error) {

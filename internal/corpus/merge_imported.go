@@ -127,6 +127,7 @@ func (c *Corpus) union(imported *Corpus) *Corpus {
 		Core:         c.Core,
 		Cores:        c.Cores,
 		HasCores:     imported.HasCores || c.HasCores,
+		Matrix:       c.Matrix,
 		Manifest:     c.Manifest,
 		Import:       imported.Import,
 		Registers:    slices.Concat(imported.Registers, c.Registers),

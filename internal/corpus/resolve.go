@@ -69,6 +69,9 @@ type resolver struct {
 	d      *Document
 	folder string                    // of the document, relative to the repository's root
 	scopes map[*parse.Mention]*scope // the domains that the text names for numbers
+	// contexts has the domains that each row or section names. They count only if usesContext is set.
+	contexts    map[any][]*scope
+	usesContext bool
 	// budget limits the comparisons that decide whether a name is an anti-pattern.
 	budget suggestionBudget
 	// searches has one function for each missing target. See [resolver.suggestLater].
@@ -83,12 +86,24 @@ type resolver struct {
 // resolve resolves the references of a document. It reads only the syntax and the definitions of other
 // documents, never their references, so all documents can be resolved at once.
 func (d *Document) resolve() {
-	r := &resolver{c: d.corpus, d: d, scopes: map[*parse.Mention]*scope{}, budget: budgetPerDocument}
-	r.folder = path.Join(r.c.Config.Site.Folder, path.Dir(d.Path))
+	r := d.newResolver()
 	r.document()
 	r.c.markGitIgnored(r.dangling)
 	for _, ref := range r.dangling {
 		r.suggestPathLater(ref)
+	}
+}
+
+func (d *Document) newResolver() *resolver {
+	c := d.corpus
+	return &resolver{
+		c:           c,
+		d:           d,
+		folder:      path.Join(c.Config.Site.Folder, path.Dir(d.Path)),
+		scopes:      map[*parse.Mention]*scope{},
+		contexts:    map[any][]*scope{},
+		usesContext: d.usesContext(),
+		budget:      budgetPerDocument,
 	}
 }
 
@@ -231,7 +246,7 @@ func (r *resolver) strict(m *parse.Mention, titles []title) bool {
 	case InViolation:
 		return b.Column != 0
 	case InTrace:
-		return b.Column < 2
+		return r.d.listsTrace(b)
 	case InRelation:
 		return !m.InParentheses
 	}
@@ -275,6 +290,9 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 	}
 	if r.notCitation(m) {
 		return nil
+	}
+	if s == nil {
+		s = r.contextScope(m)
 	}
 	ref := &Reference{Kind: ToPrinciple, scope: s}
 	domain := r.d.Domain
@@ -338,7 +356,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 		ref.Anchor = core.Anchor()
 		return ref
 	}
-	cited := r.d.Kind != KindPage && citedInProse(m, nil)
+	cited := (r.d.Kind != KindPage || r.usesContext) && citedInProse(m, nil)
 	if !cited && !r.strict(m, r.c.Core.titles) {
 		return nil
 	}

@@ -11,8 +11,8 @@ import (
 	"atelier/internal/parse"
 )
 
-// A Schema describes a kind of table, which is recognized by the name of its first column. To read
-// and check another kind of table, add an entry to [Schemas].
+// A Schema describes a kind of table, which is recognized by the name of its first column. A trace table is also
+// recognized by its rows. To read and check another kind of table, add an entry to [Schemas].
 type Schema struct {
 	// Name is the rule group for the table's checks, as in "trace/order".
 	Name string
@@ -417,7 +417,7 @@ func (d *Document) readTables() {
 			continue
 		}
 		if s := d.Schema(t); s != nil {
-			d.SchemaTables = append(d.SchemaTables, newTable(d, t, s))
+			d.SchemaTables = append(d.SchemaTables, cmp.Or(d.traceTables[t], newTable(d, t, s)))
 			continue
 		}
 		for _, s := range Schemas {
@@ -429,7 +429,12 @@ func (d *Document) readTables() {
 }
 
 // Schema returns the schema of a table in a document, or nil.
-func (d *Document) Schema(t *parse.Table) *Schema { return schemaOf(t, placesOf(d)) }
+func (d *Document) Schema(t *parse.Table) *Schema {
+	if trace := d.traceTables[t]; trace != nil && trace.Schema.In.Contains(d) {
+		return trace.Schema
+	}
+	return schemaOf(t, placesOf(d))
+}
 
 func schemaOf(t *parse.Table, at Places) *Schema {
 	name := t.Name(0)
@@ -481,6 +486,9 @@ func (t *Table) Text(row *parse.Row, column string) string {
 
 // roleOf returns the role of the references in a table.
 func (d *Document) roleOf(t *parse.Table) Role {
+	if d.traceTables[t] != nil {
+		return InTrace
+	}
 	if s := d.Schema(t); s != nil {
 		return cmp.Or(s.Role, InProse)
 	}

@@ -78,7 +78,7 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 	}
 	if d.Kind == corpus.KindFirstPrinciples {
 		for _, p := range d.Domain.Principles {
-			if p.Trace != nil {
+			if p.Trace != nil && p.Trace.Document == d {
 				row(p.Trace.Span, "trace-"+p.Anchor())
 			}
 			if !p.IsDuplicate() {

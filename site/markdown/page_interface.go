@@ -34,6 +34,8 @@ type Page interface {
 
 	// BlockID returns the id of the paragraph or table cell whose text starts at an offset, or "".
 	BlockID(start int) string
+	// Table returns the replacement for the table whose first line starts at an offset, if there is one.
+	Table(line int) (content template.HTML, ok bool)
 	// RowID returns the id of the table row whose line starts at an offset, or "".
 	RowID(line int) string
 	// ListsViolations reports whether the table whose first line starts at an offset has violations.

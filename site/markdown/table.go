@@ -15,8 +15,13 @@ const wideTable = 4
 
 func (r *renderer) table(n *extast.Table) {
 	header := n.FirstChild()
+	line := r.lineStart(nodeStart(header.FirstChild()))
+	if content, isReplaced := r.page.Table(line); isReplaced {
+		r.out.Append(content)
+		return
+	}
 	endsWithID := header.ChildCount() == 3 && strings.EqualFold(parse.ImageText(header.LastChild(), r.text()), "id")
-	if (header.ChildCount() == 2 || endsWithID) && r.page.ListsViolations(r.lineStart(nodeStart(header.FirstChild()))) {
+	if (header.ChildCount() == 2 || endsWithID) && r.page.ListsViolations(line) {
 		r.violations(header)
 		return
 	}

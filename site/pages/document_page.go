@@ -12,6 +12,7 @@ import (
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
+	"atelier/internal/feature/matrix"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markdown"
@@ -69,6 +70,9 @@ func (s *builder) document(d *corpus.Document) view {
 	v.Findings = s.findingsWithin(d, source.Span{End: len(d.File.Text)}, "")
 	v.ID, v.CustomID = s.renderable(d).TitleIDs()
 	introduction, sections := s.articleParts(d, url)
+	if d == s.Corpus.Matrix && s.hasHandWrittenMatrix() && len(d.Generated) == 0 {
+		sections += s.generated(matrix.Principles, url) // the domains that the file still lacks
+	}
 	if node := s.Navigation().Node(d); node != nil && len(node.Children) > 0 {
 		v.Children = s.childTiles(node, introduction+sections, url)
 		v.RowFilter = filterOf(d, v.Root)
@@ -237,7 +241,7 @@ func (s *builder) findingsOf(d *corpus.Document, def *parse.Definition, trace *c
 	section := source.Span{Start: def.Section.Span.Start, End: max(def.Statement.End, def.Section.Span.End+1) - 1}
 	out := s.findingsWithin(d, section, d.Path)
 	if trace != nil {
-		out = append(out, s.findingsWithin(d, trace.Span, d.Path)...)
+		out = append(out, s.findingsWithin(trace.Document, trace.Span, trace.Document.Path)...)
 	}
 	return out
 }

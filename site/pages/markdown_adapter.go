@@ -172,6 +172,14 @@ func (p *placement) writeNoteLink(w *markup.Writer, ref *corpus.Reference, url s
 // BlockID implements [markdown.Page].
 func (p *placement) BlockID(start int) string { return p.s.BlockID(p.doc, start) }
 
+// Table implements [markdown.Page]. A hand-written table of the matrix becomes a grid.
+func (p *placement) Table(line int) (template.HTML, bool) {
+	if p.doc != p.s.Corpus.Matrix {
+		return "", false
+	}
+	return p.s.handWrittenGrid(line, p.url)
+}
+
 // RowID implements [markdown.Page].
 func (p *placement) RowID(line int) string { return p.s.RowID(p.doc, line) }
 
@@ -208,7 +216,7 @@ func (p *placement) Generated(name string) (template.HTML, bool) {
 
 // otherLines shows the lines of a generated block that atelier wouldn't write, because a person may have written them.
 func (p *placement) otherLines(name string, render genblock.Renderer) template.HTML {
-	text, _ := render(p.s.Corpus, name)
+	text, _ := render(p.s.Corpus, name, p.doc.Path)
 	var lines []string
 	for _, g := range p.doc.Generated {
 		block := genblock.Block{Generated: g, Have: p.doc.File.Slice(g.Span), Want: genblock.WithNotice(text)}

@@ -26,6 +26,9 @@ func (s *builder) generated(name, page string) template.HTML {
 		if routes.SplitsIndexPages(s.Corpus) { // the page of each domain has its rules
 			return s.execute("coverage", s.coverage(page, "Domain", domains))
 		}
+		if s.hasHandWrittenMatrix() {
+			return s.remainingGrids(page)
+		}
 		return s.execute("matrix", s.matrixTable(page))
 	case matrix.Domains:
 		table := s.coverage(page, "Domain", domains)
@@ -110,7 +113,7 @@ func (s *builder) navigateMatrix(f *frame) {
 		return
 	}
 	for _, d := range s.Corpus.FormatDomains() {
-		if !isLanguage(d) {
+		if !isLanguage(d) && !d.HasMatrixRows() {
 			anchor := "#A-in-" + routes.DomainSlug(s.Corpus, d)
 			f.Contents = append(f.Contents, row{Text: catalog.DomainTitle(d), URL: anchor})
 		}
@@ -121,14 +124,29 @@ func (s *builder) navigateMatrix(f *frame) {
 type matrixTable struct {
 	Columns []row
 	Groups  groups[matrixRule]
-	Note    string
-	All     string // the link to the coverage table, or ""
+	// Continues means that an earlier table on the page has the legend.
+	Continues bool
+	Note      string
+	All       string // the link to the coverage table, or ""
 }
 
 type matrixRule struct {
 	row
 	// Cells are "p" for the first core principle of a principle, "o" for another one, or "".
 	Cells []string
+	// Why is the reason, if the matrix has hand-written rows.
+	Why template.HTML
+}
+
+func (s *builder) matrixRule(page string, p *corpus.Principle, columns []row) matrixRule {
+	r := matrixRule{row: s.principleRow(page, p, fmt.Sprint(p.Number)), Cells: make([]string, len(columns))}
+	for i, n := range p.CoreNumbers() {
+		at := slices.IndexFunc(columns, func(c row) bool { return c.Number == fmt.Sprintf("C%d", n) })
+		if at >= 0 {
+			r.Cells[at] = cellClass(i)
+		}
+	}
+	return r
 }
 
 func (s *builder) matrixTable(page string) matrixTable {
@@ -141,14 +159,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 		}
 		g := group[matrixRule]{ID: "A-in-" + routes.DomainSlug(s.Corpus, d), Title: catalog.DomainTitle(d)}
 		for _, p := range d.Principles {
-			r := matrixRule{row: s.principleRow(page, p, fmt.Sprint(p.Number)), Cells: make([]string, len(t.Columns))}
-			for i, n := range p.CoreNumbers() {
-				at := slices.IndexFunc(t.Columns, func(c row) bool { return c.Number == fmt.Sprintf("C%d", n) })
-				if at >= 0 {
-					r.Cells[at] = cellClass(i)
-				}
-			}
-			g.Entries = append(g.Entries, r)
+			g.Entries = append(g.Entries, s.matrixRule(page, p, t.Columns))
 		}
 		t.Groups = append(t.Groups, g)
 	}

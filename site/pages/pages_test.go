@@ -69,7 +69,7 @@ func TestIDsLinkToTheirRegisters(t *testing.T) {
 }
 
 func TestChecklistBlockBecomesALink(t *testing.T) {
-	block, _ := review.Render(Load(t, Archive(Large)), review.PeerChecklist)
+	block, _ := review.Render(Load(t, Archive(Large)), review.PeerChecklist, "review/peer-review-checklist.md")
 	files := Build(t, Archive(Large+"-- review/peers.md --\n# Peers\n\nAsk why.\n\n<!-- atelier:begin peer-checklist -->"+
 		genblock.WithNotice(block)+"<!-- atelier:end -->\n\nThen [approve](#other).\n"))
 	Crawl(t, files, "")

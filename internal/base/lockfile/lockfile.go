@@ -49,6 +49,8 @@ type Lock struct {
 	Core string `json:"core,omitempty"`
 	// FormerNames is the document with the source's table of former names, or "".
 	FormerNames string `json:"formerNames,omitempty"`
+	// Traces is the document with the rows of the source's matrix that no trace table has, or "".
+	Traces string `json:"traces,omitempty"`
 	// Domains are in the order of the source.
 	Domains []Domain `json:"domains"`
 	// NotCitations is the source's setting of that name.
@@ -174,7 +176,7 @@ func (l *Lock) validateFiles() error {
 		}
 		folded[strings.ToLower(name)] = true
 	}
-	listed := xslices.Filter([]string{l.Core, l.FormerNames}, func(name string) bool { return name != "" })
+	listed := xslices.Filter([]string{l.Core, l.FormerNames, l.Traces}, func(name string) bool { return name != "" })
 	var selected []string // several entries may read one file
 	for _, d := range l.Domains {
 		if len(d.Selectors) == 0 {

@@ -80,7 +80,7 @@ func written(t *testing.T, loader *corpus.Loader, fsys fs.FS) []byte {
 		}
 	}
 	for _, name := range matrix.Names {
-		text, ok := matrix.Render(c, name)
+		text, ok := matrix.Render(c, name, "matrix/page.md")
 		if !ok {
 			t.Errorf("no block %s", name)
 		}

@@ -141,7 +141,8 @@ var traceFaults = []Operator{
 		return nil
 	})},
 	{"trace/missing-table", eachDomain(func(_ *Sound, d *corpus.Domain) []Mutant {
-		return []Mutant{replace(d.First, d.First.TraceTable.Table.Header[0].Span, "Rule")}
+		table := d.First.TraceTable.Table
+		return []Mutant{at(replace(d.First, table.Span, ""), table.Section.Span.Start)}
 	})},
 	{"trace/coverage-claim", eachDomain(func(_ *Sound, d *corpus.Domain) []Mutant {
 		var out []Mutant

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -188,15 +187,12 @@ func unreadDefinition(d *corpus.Document, heading *parse.Block, defs []*parse.De
 	return found.Help("use a heading of the form “### %s. Title”, or reword it if it isn't a principle", defs[0].ID)
 }
 
-// unreadTable returns the finding for a table without a schema that looks like a trace table, a
-// violation table, or the matrix. Otherwise, it returns nil.
+// unreadTable returns the finding for a table without a schema that looks like a trace table or a
+// violation table. Otherwise, it returns nil.
 func unreadTable(c *corpus.Corpus, d *corpus.Document, t *parse.Table) *diag.Diagnostic {
 	found := diag.At(d.File, t.Header[0].Span, t.Name(0)).About(d.Path)
 	const message = "this looks like %s, but atelier doesn't check it"
 	switch {
-	case path.Dir(d.Path) == c.Config.Matrix && looksLikeMatrix(t) && len(d.Generated) > 0:
-		return found.Say(message, "a generated table").
-			Help("remove the table, because atelier updates only the text between the markers")
 	case !d.InFormatDomain() || reportedAsMisnamed(c, d, t):
 		return nil
 	case looksLikeTrace(t):
@@ -222,11 +218,6 @@ func reportedAsMisnamed(c *corpus.Corpus, d *corpus.Document, t *parse.Table) bo
 		}
 	}
 	return false
-}
-
-func looksLikeMatrix(t *parse.Table) bool {
-	cores := xslices.Filter(t.Header, func(cell *parse.Block) bool { return startsWith(cell, parse.CoreMention) })
-	return len(cores) > 1
 }
 
 var (

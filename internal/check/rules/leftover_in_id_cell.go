@@ -34,15 +34,11 @@ func formatLeftover(p *check.Pass, d *corpus.Document) {
 				if cell == nil || len(d.SelectedCitedIn(cell)) > 0 {
 					continue
 				}
-				found := leftover(d, cell, column.Type)
-				skipsID := found != nil && strings.ContainsAny(found.Target, "0123456789")
-				if skipsID && column.Type != corpus.Breached {
-					found.Tier = diag.TierCitations // a skipped id explains a missing row or a mismatch
-				}
-				p.Report(found)
+				reportLeftover(p, d, cell, column.Type)
 			}
 		}
 	}
+	eachMatrix(matrixLeftovers)(p, d)
 	for _, v := range d.ViolationRows {
 		if n := len(v.Principles) + len(v.Secondary); n > corpus.MaxBreaches {
 			p.Report(diag.At(d.File, v.BreachSpan, "").
@@ -53,6 +49,15 @@ func formatLeftover(p *check.Pass, d *corpus.Document) {
 	for _, r := range d.Relations {
 		p.Report(leftover(d, r.Document.Block, corpus.Breached))
 	}
+}
+
+func reportLeftover(p *check.Pass, d *corpus.Document, cell *parse.Block, kind corpus.Type) {
+	found := leftover(d, cell, kind)
+	skipsID := found != nil && strings.ContainsAny(found.Target, "0123456789")
+	if skipsID && kind != corpus.Breached {
+		found.Tier = diag.TierCitations // a skipped id explains a missing row or a mismatch
+	}
+	p.Report(found)
 }
 
 var (
@@ -171,6 +176,9 @@ func blankCitation(text []byte, m *parse.Mention, ref *corpus.Reference) {
 	ownName := ref != nil && ref.Domain != nil && strings.EqualFold(m.Domain(), ref.Domain.Short)
 	if (foreign || ownName || m.Kind == parse.BarePattern) && m.Domain() != "" {
 		start = strings.LastIndexByte(strings.TrimRight(m.Before(), " "), ' ') + 1
+	}
+	if ref != nil && ref.DomainName() != "" { // a title may have several words
+		start = min(start, m.End-len(ref.Text))
 	}
 	title := ""
 	if ref != nil && ref.Principle != nil {

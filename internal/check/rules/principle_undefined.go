@@ -169,3 +169,18 @@ func joinedCitations(p *check.Pass, d *corpus.Document) {
 		}
 	}
 }
+
+// principleMissingDomain reports the first bare number of a file whose domain is unknown.
+func principleMissingDomain(p *check.Pass, d *corpus.Document) {
+	if len(d.WithoutDomain) == 0 || len(p.Corpus.Local().FormatDomains()) == 0 {
+		return
+	}
+	m := d.WithoutDomain[0]
+	found := diag.At(d.File, m.Span, "").
+		Say("%s isn't checked, because no cell or heading names exactly one domain", m.Text).
+		Help("name the domain before the number, in a cell of its row, or in a heading above it")
+	if others := len(d.WithoutDomain) - 1; others > 0 {
+		found.Message += "; the file has " + plaintext.Count(others, "more such number")
+	}
+	p.Report(found)
+}

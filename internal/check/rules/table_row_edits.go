@@ -73,7 +73,7 @@ type numberedRow struct {
 func (t *tableChecks) order(table *corpus.Table) {
 	var rows []numberedRow
 	for _, row := range table.Rows {
-		for _, m := range row.Cells[0].Mentions {
+		for _, m := range row.Cells[table.Column("P-rule")].Mentions {
 			if m.Kind == parse.PrincipleMention {
 				rows = append(rows, numberedRow{row, m})
 				break

@@ -155,6 +155,9 @@ func (t *tableChecks) requires(d *corpus.Document, s *corpus.Schema) bool {
 }
 
 func (t *tableChecks) missingTable(d *corpus.Document, s *corpus.Schema) {
+	if s.Role == corpus.InTrace && !d.Domain.HasTraces() {
+		return // see traceMissing
+	}
 	found := diag.At(d.File, missingTablePlace(d, s.Heading), "").About(d.Path)
 	t.report(s.Report(corpus.MissingTable), found.
 		Say("%s has no %s", InQuotes(cmp.Or(d.Title, d.Path)), s.Title).
@@ -231,7 +234,7 @@ func (t *tableChecks) columns(table *corpus.Table) {
 	s := table.Schema
 	for i := range s.Columns {
 		column := &s.Columns[i]
-		if column.In(table.Table) >= 0 {
+		if table.Column(column.Name) >= 0 {
 			continue
 		}
 		found := diag.At(d.File, table.Header[0].Span, column.Name).
@@ -358,6 +361,12 @@ func (t *tableChecks) missingRows(d *corpus.Document, s *corpus.Schema, tables [
 		}
 	}
 	header := tables[0].Header[0].Span
+	if rows == 0 && s.Role == corpus.InTrace {
+		t.report(s.Report(corpus.MissingRow), diag.At(d.File, header, "").
+			Say("the %s has no rows", s.Title).
+			Help("add a row for each principle"))
+		return
+	}
 	if rows == 0 {
 		empty := diag.At(d.File, header, "")
 		t.report(s.Report(corpus.MissingTable), empty.Say("the %s has no rows", s.Title).Help("add a row to the table"))

@@ -17,13 +17,13 @@ import (
 )
 
 func traceCoverageClaim(p *check.Pass, d *corpus.Document) {
-	if d.TraceTable == nil {
+	if d.TraceTable == nil && !d.Domain.HasTraces() {
 		return
 	}
 	wrongCounts(p, d)
 	var traced []int
-	for _, row := range d.TraceTable.Rows {
-		traced = append(traced, row.Numbers...)
+	for _, principle := range d.Domain.Principles {
+		traced = append(traced, principle.CoreNumbers()...)
 	}
 	traced = sortedSet(traced)
 	cores := xslices.Map(p.Corpus.Cores, func(core *corpus.Core) int { return core.Number })
@@ -42,8 +42,22 @@ func sortedSet(numbers []int) []int { return slices.Compact(slices.Sorted(slices
 // about that principle alone. A statement that runs into the trace table doesn't count.
 func aboutPrinciple(d *corpus.Document, claim *parse.CoverageClaim) bool {
 	return slices.ContainsFunc(d.Domain.Principles, func(p *corpus.Principle) bool {
-		return p.Statement.Contains(claim.Span.Start) && !p.Statement.Contains(d.TraceTable.Table.Span.Start)
+		runsIntoTable := d.TraceTable != nil && p.Statement.Contains(d.TraceTable.Table.Span.Start)
+		return p.Statement.Contains(claim.Span.Start) && !runsIntoTable
 	})
+}
+
+// atTraces returns the table with the traces of a domain, or else its first principle.
+func atTraces(d *corpus.Document) diag.Related {
+	if d.TraceTable != nil {
+		return diag.Related{File: d.File, Span: d.TraceTable.Table.Header[0].Span, Message: "the trace table"}
+	}
+	for _, p := range d.Domain.Principles {
+		if row := p.Trace; row != nil {
+			return diag.Related{File: row.Document.File, Span: row.Row.Table.Header[0].Span, Message: "the matrix"}
+		}
+	}
+	return atPrinciple(d.Domain.Principles[0])
 }
 
 // wrongCoverage compares the three parts of “7 of 8 core principles (C1, …)” with the
@@ -64,8 +78,8 @@ func wrongCoverage(
 		edits = append(edits, diag.Edit{File: file, Span: claim.ListSpan, Text: coreList(traced)})
 	}
 	if len(edits) > 0 {
-		facts = append(facts, fmt.Sprintf("the trace table covers %d (%s)", len(traced), coreList(traced)))
-		found.See(file, d.TraceTable.Table.Header[0].Span, "the trace table")
+		facts = append(facts, fmt.Sprintf("the traces cover %d (%s)", len(traced), coreList(traced)))
+		found.With(atTraces(d))
 	}
 	if total > 0 && claim.Of != total {
 		edits = append(edits, diag.Edit{File: file, Span: claim.OfSpan, Text: strconv.Itoa(total)})
@@ -82,7 +96,7 @@ func wrongCoverage(
 		found.Fix = &diag.Fix{Title: "update the text", Edits: edits}
 	}
 	return found.Say("the text claims %s, but %s", claimed, plaintext.List(facts, "and")).
-		Help("correct the text or the trace table")
+		Help("correct the text or the traces")
 }
 
 var (
@@ -117,8 +131,7 @@ func wrongCounts(p *check.Pass, d *corpus.Document) {
 			}
 			continues := at[4] >= 0
 			if count >= 5 && count != n && !continues {
-				found := diag.At(d.File, b.Prose.Span(at[2], at[3]), word).
-					See(d.File, d.TraceTable.Table.Header[0].Span, "the trace table")
+				found := diag.At(d.File, b.Prose.Span(at[2], at[3]), word).With(atTraces(d))
 				found.Severity = diag.Warning
 				found.Suggest("update the text", found.Span, spellCount(n, word))
 				p.Report(found.Say("the text says that there are %s principles, but this document defines %d", word, n).
@@ -138,35 +151,45 @@ func spellCount(n int, old string) string {
 
 func traceProseMismatch(p *check.Pass, d *corpus.Document) {
 	for _, principle := range d.Domain.Principles {
-		// A missing row, an empty cell, and an undefined core have their own findings.
-		hasCores := principle.Trace != nil && len(principle.Trace.Cores) > 0
-		stated := principle.Section.DerivesFrom
-		if hasCores && len(stated) > 0 && !undefinedCore(d, stated) {
-			p.Report(proseMismatch(d, principle))
+		if row := principle.Trace; row != nil && row.Document == d {
+			p.Report(proseMismatch(row, principle))
 		}
 	}
 }
 
-func proseMismatch(d *corpus.Document, p *corpus.Principle) *diag.Diagnostic {
-	prose := p.InProse
-	traced := p.Trace.Numbers
-	onlyProse := without(prose, traced)
-	onlyRow := without(traced, prose)
-	if len(onlyProse)+len(onlyRow) == 0 {
-		return primaryMismatch(d, p)
+// proseMismatch compares a row with the text of its principle. An empty cell and an undefined core principle have
+// their own findings.
+func proseMismatch(row *corpus.Trace, p *corpus.Principle) *diag.Diagnostic {
+	stated := p.Section.DerivesFrom
+	if len(row.Cores) == 0 || len(stated) == 0 || undefinedCore(p.Document, stated) {
+		return nil
 	}
-	file := p.Document.File
-	cell := p.Trace.Cores[0].Block
-	found := diag.At(file, cell.Span, p.ID()).
-		Say("%s derives from %s in the trace table, but from %s in its text",
-			p.ID(), coreList(traced), coreList(prose)).
+	if sameSet(row.Numbers, p.InProse) {
+		return primaryMismatch(row, p)
+	}
+	file := row.Document.File
+	name, table := describeRow(row, p)
+	found := diag.At(file, row.CoreCell.Span, name).
+		Say("%s derives from %s in %s, but from %s in its text",
+			name, coreList(row.Numbers), table, coreList(p.InProse)).
 		Help("name the same core principles in both; after “derives from”, put remarks about others in parentheses").
-		See(file, mentionsSpan(p.Definition.Section.DerivesFrom), "the text of "+p.ID())
-	if onlyCores.MatchString(file.Slice(cell.Span)) {
-		cores := append(without(traced, onlyRow), onlyProse...)
-		found.Suggest("use the core principles from the text", cell.Span, coreList(cores))
+		See(p.Document.File, mentionsSpan(stated), "the text of "+name)
+	if onlyCores.MatchString(file.Slice(row.CoreCell.Span)) {
+		common := without(row.Numbers, without(row.Numbers, p.InProse))
+		cores := append(common, without(p.InProse, row.Numbers)...)
+		found.Suggest("use the core principles from the text", row.CoreCell.Span, coreList(cores))
 	}
 	return found
+}
+
+func sameSet(a, b []int) bool { return slices.Equal(sortedSet(a), sortedSet(b)) }
+
+// describeRow returns what a message at a row calls its principle and its table.
+func describeRow(row *corpus.Trace, p *corpus.Principle) (name, table string) {
+	if row.Document == p.Document {
+		return p.ID(), "the trace table"
+	}
+	return p.Name(), "the matrix"
 }
 
 func traceUntracedCore(p *check.Pass, d *corpus.Document) {
@@ -187,7 +210,7 @@ func traceUntracedCore(p *check.Pass, d *corpus.Document) {
 					principle.ID(), m.Text, coreList(row.Numbers)).
 				Help("add %s to the row and to the “derives from” sentence, or write a contrast such as “not `%s`”",
 					m.Text, m.Text).
-				See(d.File, row.Cores[0].Span, "its trace row"))
+				See(row.Document.File, row.Cores[0].Span, "its trace row"))
 		}
 	}
 }
@@ -217,11 +240,11 @@ func traceMissingSentence(p *check.Pass, d *corpus.Document) {
 		if row == nil || len(row.Cores) == 0 || len(principle.Section.DerivesFrom) > 0 {
 			continue
 		}
+		_, table := describeRow(row, principle)
 		p.Report(diag.At(d.File, principle.Section.Span, principle.ID()).
-			Say("%s derives from %s in the trace table, but its text doesn't say so",
-				principle.ID(), coreList(row.Numbers)).
+			Say("%s derives from %s in %s, but its text doesn't say so", principle.ID(), coreList(row.Numbers), table).
 			Help("add a sentence such as “This derives from `%s` (the reason).”", row.Cores[0].Text).
-			See(d.File, row.Cores[0].Span, "its trace row"))
+			See(row.Document.File, row.Cores[0].Span, "its trace row"))
 	}
 }
 
@@ -229,17 +252,17 @@ func traceMissingSentence(p *check.Pass, d *corpus.Document) {
 var primaryCue = regexp.MustCompile(`(?:primarily|mainly|chiefly) (?:derives )?from $`)
 
 // primaryMismatch returns a finding if the text names a primary core that isn't the first in the row.
-func primaryMismatch(d *corpus.Document, p *corpus.Principle) *diag.Diagnostic {
-	stated := p.Definition.Section.DerivesFrom[0]
-	first := p.Trace.Cores[0]
+func primaryMismatch(row *corpus.Trace, p *corpus.Principle) *diag.Diagnostic {
+	stated := p.Section.DerivesFrom[0]
+	first := row.Cores[0]
 	if stated.Number == first.Number || !primaryCue.MatchString(stated.Before()) {
 		return nil
 	}
-	file := p.Document.File
-	return diag.At(file, first.Span, p.ID()).
-		Say("the primary core principle of %s is %s in the trace table, but %s in its text",
-			p.ID(), first.Text, stated.Text).
-		Help("put the primary core principle first in the row").See(file, stated.Span, "the text of "+p.ID())
+	name, table := describeRow(row, p)
+	return diag.At(row.Document.File, first.Span, name).
+		Say("the primary core principle of %s is %s in %s, but %s in its text", name, first.Text, table, stated.Text).
+		Help("put the primary core principle first in the row").
+		See(p.Document.File, stated.Span, "the text of "+name)
 }
 
 // undefinedCore reports whether one of the cores is known not to exist.

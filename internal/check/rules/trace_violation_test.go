@@ -87,7 +87,6 @@ func TestNoFix(t *testing.T) {
 		{"trace/unknown-principle", rowThree, rowThree + "| P1 | C1 | Lost | cell |\n| Other | C1 | Order |\n"},
 		{"trace/prose-mismatch", "| C1, C2 | Agreement", "| C1 Correctness | Agreement"},
 		{"trace/coverage-claim", claim, "touches two of 3 core principles"},
-		{"trace/missing-table", "| P-rule | Core | Why |", "| Principle | C1 | C2 |"},
 		{"table/invalid-cell", "(nothing grants it) | P2 Order", "(nothing grants it) | The Order"},
 		{"table/invalid-cell", "| Order assumed (nothing grants it) |", "| |"},
 	} {

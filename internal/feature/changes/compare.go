@@ -67,11 +67,11 @@ func (c *comparison) compareTrace(before, after *corpus.Principle) {
 	change := &Change{Kind: Trace, Name: after.Name()}
 	if before.Trace != nil {
 		cores := strings.Join(corpus.CoreIDs(before.Trace.Numbers), ", ")
-		change.Before = side(before.Document, before.Trace.Span, cores)
+		change.Before = side(before.Trace.Document, before.Trace.Span, cores)
 	}
 	if after.Trace != nil {
 		cores := strings.Join(corpus.CoreIDs(after.Trace.Numbers), ", ")
-		change.After = side(after.Document, after.Trace.Span, cores)
+		change.After = side(after.Trace.Document, after.Trace.Span, cores)
 	}
 	switch {
 	case before.Trace == nil && after.Trace == nil:

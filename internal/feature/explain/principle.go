@@ -19,7 +19,7 @@ func (e *explainer) writePrinciple(p *corpus.Principle) {
 	e.statement(p.Document, p.Statement)
 	e.derivation(p)
 	if p.Trace != nil {
-		e.shown[location{p.Document, p.Trace.Span}] = true
+		e.shown[location{p.Trace.Document, p.Trace.Span}] = true
 	}
 	e.breaches(p)
 	e.antiPatternsOf(p)
@@ -44,7 +44,7 @@ func (e *explainer) derivation(p *corpus.Principle) {
 		e.text("  ", name)
 	}
 	if p.Trace != nil {
-		e.line("  " + at(p.Document.File, p.Trace.Span))
+		e.line("  " + at(p.Trace.Document.File, p.Trace.Span))
 		e.text("      ", quoted(p.Trace.Why))
 	}
 }
@@ -134,8 +134,8 @@ func (e *explainer) derivedFrom(number int) {
 				text += " (primary)"
 			}
 			if p.Trace != nil {
-				e.shown[location{p.Document, p.Trace.Span}] = true
-				place = at(d.First.File, p.Trace.Span)
+				e.shown[location{p.Trace.Document, p.Trace.Span}] = true
+				place = at(p.Trace.Document.File, p.Trace.Span)
 				if p.Trace.Why != "" {
 					text += ": " + p.Trace.Why
 				}

@@ -17,7 +17,7 @@ import (
 )
 
 // letters renders the blocks "one" and "two".
-func letters(_ *corpus.Corpus, name string) (string, bool) {
+func letters(_ *corpus.Corpus, name, _ string) (string, bool) {
 	switch name {
 	case "one":
 		return "\n\nA\nB\n\n", true
@@ -153,7 +153,7 @@ func TestNoHandWrittenTextIsLost(t *testing.T) {
 // TestNewPage checks that a page that is made new is fresh, and whole.
 func TestNewPage(t *testing.T) {
 	page := Page{Name: "page.md", Title: "Page", Sentence: "It says so.", Blocks: []string{"one", "two"}}
-	text := page.New(nil, letters)
+	text := page.New(nil, letters, "page.md")
 	if want := "# Page\n\nIt says so.\n\n" + one + textOne + end + "\n\n" + two + textTwo + end + "\n"; text != want {
 		t.Errorf("got %q", text)
 	}

@@ -16,7 +16,7 @@ var Checks = check.Catalog{
 	Rules: []*check.Rule{
 		{
 			Name:     "generated/markers",
-			Summary:  "the markers of a generated block are missing, unpaired, or have an unknown name",
+			Summary:  "the markers of a generated block are unpaired, or have an unknown name",
 			Severity: diag.Error,
 			Tier:     diag.TierComparisons,
 			Document: unknownBlocks,
@@ -30,6 +30,13 @@ var Checks = check.Catalog{
 			Severity: diag.Error,
 			Tier:     diag.TierGenerated,
 			Corpus:   generatedStale,
+		},
+		{
+			Name:     "matrix/missing-domain",
+			Summary:  "a hand-written matrix has no rows for a domain",
+			Severity: diag.Error,
+			Tier:     diag.TierGenerated,
+			Corpus:   matrixMissingDomain,
 		},
 	},
 }

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"path"
 	"slices"
-	"strings"
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
@@ -18,6 +17,7 @@ import (
 	"atelier/internal/feature/genblock"
 	"atelier/internal/feature/matrix"
 	"atelier/internal/feature/review"
+	"atelier/internal/parse"
 )
 
 // A Generator is a set of generated blocks and the command that writes them.
@@ -27,100 +27,95 @@ type Generator struct {
 	render        genblock.Renderer
 	pages         []genblock.Page
 	folder        func(*config.Config) string
-	// inputs are the groups of rules whose errors would make the blocks wrong.
-	inputs []string
-	// sharedInputs are groups whose errors count only up to [diag.TierCitations]. Their later errors, such as
-	// an unknown id of a decision, are about text that no block depends on.
-	sharedInputs []string
-	// Totals returns the counts to print, because blocks don't contain them. It can be nil.
-	Totals func(*corpus.Corpus) string
+	// needs reports whether a page that lacks a block must get it.
+	needs func(c *corpus.Corpus, block string) bool
+	// DependsOn reports whether an error would make the blocks wrong.
+	DependsOn func(*corpus.Corpus, *diag.Diagnostic) bool
+	// Notes returns what to tell the user about the blocks, such as their totals. It can be nil.
+	Notes func(*corpus.Corpus) []string
 }
 
 // Matrix generates the blocks of the matrix folder.
 var Matrix = &Generator{
-	Name: "matrix", Command: "atelier matrix", render: matrix.Render, pages: matrix.Pages, Totals: matrix.Totals,
-	folder:       func(c *config.Config) string { return c.Matrix },
-	inputs:       []string{"principle", "trace"},
-	sharedInputs: []string{"reference"},
+	Name:      "matrix",
+	Command:   "atelier matrix",
+	render:    matrix.Render,
+	pages:     matrix.Pages,
+	folder:    func(c *config.Config) string { return c.Matrix },
+	needs:     matrix.Needs,
+	DependsOn: affectsTraces,
+	Notes:     matrixNotes,
 }
 
 // Checklists generates the blocks of the review folder.
 var Checklists = &Generator{
-	Name: "review checklist", Command: "atelier review update", render: review.Render, pages: review.Pages,
-	folder:       func(c *config.Config) string { return c.Review },
-	inputs:       []string{"principle", "trace"},
-	sharedInputs: []string{"reference"},
+	Name:      "review checklist",
+	Command:   "atelier review update",
+	render:    review.Render,
+	pages:     review.Pages,
+	folder:    func(c *config.Config) string { return c.Review },
+	needs:     func(*corpus.Corpus, string) bool { return true },
+	DependsOn: affectsChecklists,
 }
 
 var generators = []*Generator{Matrix, Checklists}
 
-// Changes returns the files that have outdated blocks or are missing.
+// Changes returns the files that have outdated blocks, lack a block, or are missing. A hand-written page keeps its
+// text, and gets its blocks at the end.
 func (g *Generator) Changes(c *corpus.Corpus, fsys fs.FS) ([]source.Change, error) {
-	stale := map[*corpus.Document][]*genblock.Block{}
+	var edits []diag.Edit
 	existing := map[string]bool{} // the names of existing blocks
 	for _, b := range genblock.Find(c, g.render) {
 		existing[b.Name] = true
 		if b.Stale() {
-			stale[b.Document] = append(stale[b.Document], b)
+			edits = append(edits, b.Edit())
 		}
 	}
-	var out []source.Change
-	for _, d := range c.Documents {
-		if blocks := stale[d]; blocks != nil {
-			edits := xslices.Map(blocks, (*genblock.Block).Edit)
-			out = append(out, diag.Changes(edits)...)
-		}
-	}
+	var created []source.Change
 	for _, page := range g.pages {
 		name := path.Join(g.folder(c.Config), page.Name)
-		if slices.ContainsFunc(page.Blocks, func(block string) bool { return existing[block] }) {
-			continue
-		}
-		_, err := fs.Stat(fsys, name)
+		missing := xslices.Filter(page.Blocks, func(block string) bool { return !existing[block] })
+		needed := xslices.Filter(missing, func(block string) bool { return g.needs(c, block) })
+		d := c.Document(name)
+		isElsewhere := d == nil && len(missing) < len(page.Blocks)
 		switch {
-		case errors.Is(err, fs.ErrNotExist):
-			text := page.New(c, g.render)
-			out = append(out, source.Change{Path: name, New: []byte(text)})
-		case err != nil:
-			return nil, fmt.Errorf("cannot read %s: %w", name, safefs.Cause(err))
+		case len(needed) == 0 && (d != nil || isElsewhere):
+		case d != nil:
+			edits = append(edits, genblock.Append(c, g.render, d, needed...))
 		default:
-			return nil, fmt.Errorf("%s has no atelier:begin markers, so nothing was written: "+
-				"put <!-- atelier:begin %s --> and <!-- atelier:end --> where the block belongs", name, page.Blocks[0])
+			if err := requireAbsent(fsys, name); err != nil {
+				return nil, err
+			}
+			page.Blocks = missing
+			created = append(created, source.Change{Path: name, New: []byte(page.New(c, g.render, name))})
 		}
 	}
-	return out, nil
+	return append(diag.Changes(edits), created...), nil
 }
 
-// DependsOn reports whether an error would make the blocks wrong. For example, an undefined principle does so in
-// a document of a domain, but not in a runbook.
-func (g *Generator) DependsOn(c *corpus.Corpus, d *diag.Diagnostic) bool {
-	document := c.Document(d.File.Path)
-	isStructural := d.Tier <= diag.TierRows && d.Tier != diag.TierIndependent
-	switch {
-	case d.Rule == "source/unreadable" && document != nil && document.IsOrdinaryPage():
-		return false
-	case slices.Contains(unknownContent, d.Rule):
-		return true
-	case document == nil, document.Kind == corpus.KindManifest, document.Kind == corpus.KindGenerated:
-		return isStructural
-	case !reads(document):
-		return false
+// requireAbsent returns an error if a file exists although it isn't a document.
+func requireAbsent(fsys fs.FS, name string) error {
+	switch _, err := fs.Stat(fsys, name); {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err != nil:
+		return fmt.Errorf("cannot read %s: %w", name, safefs.Cause(err))
 	}
-	group, _, _ := strings.Cut(d.Rule, "/")
-	isSharedInput := d.Tier <= diag.TierCitations && slices.Contains(g.sharedInputs, group)
-	return isStructural || isSharedInput || slices.Contains(g.inputs, group)
+	return fmt.Errorf("atelier doesn't read %s, so nothing was written; stop excluding the file, or move it", name)
 }
 
-// unknownContent are the rules for a file that may have principles or blocks that atelier doesn't see.
-var unknownContent = []string{"source/unreadable", "principle/missing-document", "generated/markers"}
-
-// reads reports whether the blocks are made from a document.
-func reads(d *corpus.Document) bool {
-	if d.Kind == corpus.KindRegister {
-		return false
+// matrixNotes returns the totals, and names the pages with hand-written tables that atelier can't compare with the
+// traces.
+func matrixNotes(c *corpus.Corpus) []string {
+	notes := []string{matrix.Totals(c)}
+	isHandWritten := func(t *parse.Table) bool { return !t.Generated }
+	for _, page := range matrix.Pages {
+		d := c.Document(path.Join(c.Config.Matrix, page.Name))
+		if d != nil && d.TraceTable == nil && slices.ContainsFunc(d.Tables, isHandWritten) {
+			notes = append(notes, "the hand-written tables in "+d.Path+" aren't verified")
+		}
 	}
-	hasRules := d.Kind == corpus.KindDerived || d.Kind == corpus.KindFirstPrinciples || d.Domain.Selected()
-	return hasRules || d.Kind == corpus.KindCore || len(d.ViolationTables) > 0 || config.DomainOf(d.Path) != ""
+	return notes
 }
 
 // Refresh returns the changes that update the existing blocks of all generators. It creates no files.

@@ -3,6 +3,7 @@ package generate
 import (
 	"bytes"
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,8 +34,8 @@ type Origin func(paths []string) *corpus.Corpus
 //
 // The form of a line can't tell, because agent files quote arbitrary Markdown. So a line is left out only if
 // it is still there after the changes, or if atelier generates it from one of the origins. They are called in order,
-// while a line is in doubt. A row of the matrix is still there if only its marks or counts differ. A line that
-// several files lose is returned once.
+// while a line is in doubt. A row of the matrix is still there if only its core principles or counts differ.
+// A line that several files lose is returned once.
 func RemovedLines(changes []source.Change, origins ...Origin) []Line {
 	var lines []Line
 	var texts []string
@@ -92,7 +93,7 @@ func generatedTexts(c *corpus.Corpus) []string {
 	texts := agentfiles.Texts(c)
 	for _, g := range generators {
 		for _, page := range g.pages {
-			texts = append(texts, page.New(c, g.render))
+			texts = append(texts, page.New(c, g.render, path.Join(g.folder(c.Config), page.Name)))
 		}
 	}
 	return texts

@@ -25,7 +25,6 @@ func generatedMarkers(p *check.Pass) {
 	for _, found := range p.Forward() {
 		found.About(found.File.Path)
 	}
-	missingBlocks(p)
 }
 
 func generatedStale(p *check.Pass) {
@@ -90,29 +89,31 @@ func staleAt(b *genblock.Block, row genblock.Difference, command string) *diag.D
 }
 
 func staleMatrix(p *check.Pass) {
-	domains := map[string]*corpus.Domain{}
-	for _, d := range p.Corpus.Domains {
-		domains[parse.Escape(d.Short)] = d
-	}
 	for _, b := range matrix.Blocks(p.Corpus) {
 		if b.Stale() {
-			staleRows(p, b, domains)
+			staleRows(p, b)
 		}
 	}
 }
 
 // staleRows reports the outdated rows of a matrix block as one group. An error in a domain
 // withholds only that domain's rows.
-func staleRows(p *check.Pass, b *genblock.Block, domains map[string]*corpus.Domain) {
+func staleRows(p *check.Pass, b *genblock.Block) {
+	domains := map[string]*corpus.Domain{} // by the first cells of their rows
+	for _, d := range p.Corpus.FormatDomains() {
+		domains[parse.Escape(d.Short)] = d
+		for _, principle := range d.Principles {
+			domains[matrix.PrincipleCell(principle, b.Document.Path)] = d
+		}
+	}
 	for _, row := range b.Differences() {
 		name, _, _ := strings.Cut(strings.TrimPrefix(cmp.Or(row.Want, row.Have), "| "), " |")
 		d := staleAt(b, row, "atelier matrix")
 		d.Target = b.Name + " " + name
 		d.Group = b.Name + " of " + b.Document.Path
-		// A row such as “messaging P4 Title” depends only on its domain. Without a core
-		// document, it depends on all domains, because their trace tables define the columns.
-		of, _, _ := strings.Cut(name, " P")
-		if domain := domains[of]; domain != nil && p.Corpus.Core != nil {
+		// A row depends only on its domain. Without a core document, a row of the coverage depends on all
+		// domains, because their traces define the columns.
+		if domain := domains[name]; domain != nil && p.Corpus.Core != nil {
 			d.Paths = []string{domain.Path, p.Corpus.Core.Path, p.Config.Manifest}
 		}
 		p.Report(d)
@@ -145,37 +146,29 @@ func isAgentFile(d *corpus.Document) bool {
 	return !d.InFormatDomain() && (name == "AGENTS.md" || name == "CLAUDE.md" || instructions)
 }
 
-// missingBlocks reports the files of the matrix and the checklists whose block isn't in any document.
-func missingBlocks(p *check.Pass) {
+// matrixMissingDomain reports a hand-written matrix that lacks domains, and has no block that would list them.
+func matrixMissingDomain(p *check.Pass) {
 	c := p.Corpus
-	if len(c.Domains) == 0 {
+	d := c.Matrix
+	if d == nil || !slices.ContainsFunc(c.Domains, (*corpus.Domain).HasMatrixRows) {
 		return
 	}
-	satisfied := map[string]bool{matrix.Languages: !slices.ContainsFunc(c.Domains, matrix.IsLanguage)}
-	misspelled := map[*corpus.Document]bool{} // see unknownBlocks
-	for _, d := range c.Documents {
-		for _, g := range d.Generated {
-			satisfied[g.Name] = true
-			if !matrix.Known(g.Name) && !review.Known(g.Name) {
-				misspelled[d] = true
-			}
-		}
+	listsPrinciples := func(b *genblock.Block) bool { return b.Name == matrix.Principles }
+	hasBlock := slices.ContainsFunc(matrix.Blocks(c), listsPrinciples)
+	missing := matrix.GeneratedDomains(c)
+	if hasBlock || len(missing) == 0 || len(d.Markers) > 2*len(d.Generated) || d.HidesText() {
+		return // broken markers and hidden text have their own findings
 	}
-	report := func(folder string, pages []genblock.Page) {
-		for _, page := range pages {
-			d := c.Document(path.Join(folder, page.Name))
-			i := slices.IndexFunc(page.Blocks, func(name string) bool { return !satisfied[name] })
-			if d == nil || i < 0 || misspelled[d] || len(d.Problems) > 0 || len(d.InvalidDirectives) > 0 {
-				continue // broken markers have their own findings
-			}
-			p.Report(diag.At(d.File, rules.TitleSpan(d), page.Blocks[i]).About(d.Path).
-				Say("this file has no generated block “%s”, so atelier can't keep it up to date", page.Blocks[i]).
-				Help("add the lines <!-- atelier:begin %s --> and <!-- atelier:end -->, then run %s",
-					page.Blocks[i], generatingCommand(c.Config, d.Path)))
-		}
+	const maxListed = 5
+	names := xslices.Map(missing[:min(len(missing), maxListed)], c.DomainKey)
+	if others := len(missing) - len(names); others > 0 {
+		names = append(names, plaintext.Count(others, "other domain"))
 	}
-	report(c.Config.Matrix, matrix.Pages)
-	report(c.Config.Review, review.Pages)
+	block := genblock.Append(c, matrix.Render, d, matrix.Principles)
+	p.Report(diag.At(d.File, rules.TitleSpan(d), strings.Join(names, " ")).
+		Say("the matrix has no rows for %s", plaintext.List(names, "and")).
+		Help("run atelier matrix to append them; your own rows stay as they are").
+		Correct("append the rows", block.Span, block.Text))
 }
 
 // generatingCommand returns the command that creates a generated document, or "".

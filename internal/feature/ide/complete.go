@@ -90,7 +90,7 @@ func (x *completer) add(key string, c Completion) {
 
 // addNames offers principles, core principles, and the ids of registers.
 func (x *completer) addNames() {
-	scope := cmp.Or(x.namedDomain(), x.document.Domain)
+	scope := cmp.Or(x.namedDomain(), x.document.DomainAt(x.offset))
 	for _, domain := range x.corpus.Domains {
 		for _, p := range domain.Principles {
 			switch hasOwnPrefix := p.Name() == p.ID(); {
@@ -119,7 +119,7 @@ func (x *completer) namedDomain() *corpus.Domain {
 	if match == nil {
 		return nil
 	}
-	return cmp.Or(x.corpus.DomainByName(match[1]), x.corpus.DomainByName(strings.ToLower(match[1])))
+	return cmp.Or(x.corpus.DomainByName(match[1]), x.corpus.DomainCalled(match[1]))
 }
 
 // citation returns "P4 (Title)" in a sentence, and "P4 Title" in code, cells, and parentheses.

@@ -18,6 +18,7 @@ import (
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
+	"atelier/internal/feature/matrix"
 	"atelier/internal/parse"
 	"atelier/site/routes"
 )
@@ -41,8 +42,9 @@ type Copy struct {
 	copied map[string]string // the paths in the lock, by path in the source
 }
 
-// DependsOn reports whether an error in the source would make the copy wrong. That applies to the copied files, the
-// table of former names, the settings, and a core document that atelier doesn't recognize because of the error.
+// DependsOn reports whether an error in the source would make the copy wrong. That applies to the copied files, their
+// rows in the matrix, the table of former names, the settings, and a core document that atelier doesn't recognize
+// because of the error.
 func (c *Copy) DependsOn(from *corpus.Corpus, d *diag.Diagnostic) bool {
 	document := from.Document(d.File.Path)
 	switch {
@@ -50,6 +52,10 @@ func (c *Copy) DependsOn(from *corpus.Corpus, d *diag.Diagnostic) bool {
 		return true
 	case document == nil:
 		return d.File.Path == config.FileName || lockfile.Contains(d.File.Path)
+	case document == from.Matrix:
+		row := document.TraceTable.RowAt(d.Span.Start)
+		isChosen := row != nil && row.Principle() != nil && c.copied[row.Principle().Document.Path] != ""
+		return isChosen || (d.Tier == diag.TierSource && c.Lock.Traces != "")
 	case document.Kind == corpus.KindManifest:
 		inTable := func(t *corpus.Table) bool { return t.Span.Contains(d.Span.Start) }
 		return d.Tier == diag.TierSource || slices.ContainsFunc(document.TablesOf(corpus.FormerNamesSchema), inTable)
@@ -65,7 +71,7 @@ func (c *Copy) MayNeed(from *corpus.Corpus, name string) bool {
 		return true
 	}
 	isLeftOut := d.InFormatDomain() && c.copied[d.Domain.First.Path] == ""
-	return !isLeftOut && !d.IsOrdinaryPage()
+	return d == from.Matrix || (!isLeftOut && !d.IsOrdinaryPage())
 }
 
 // Extract copies domains with the core principles, and with their linked files and register
@@ -93,6 +99,7 @@ func Extract(from Source, names []string) (*Copy, error) {
 		e.chosen[d] = true
 	}
 	e.copyDomains()
+	e.copyTraces()
 	e.copyRegisters()
 	e.copyFormerNames()
 	if err := e.copyAssets(); err != nil {
@@ -173,6 +180,23 @@ func (e *extractor) copyDomains() {
 			locked.Selectors = append(locked.Selectors, selector)
 		}
 		e.Lock.Domains = append(e.Lock.Domains, locked)
+	}
+}
+
+// copyTraces writes the rows of the source's matrix for the chosen principles that have no other row.
+func (e *extractor) copyTraces() {
+	var rows strings.Builder
+	for _, d := range e.Corpus.Domains {
+		for _, p := range d.Principles {
+			if e.chosen[d] && p.Trace != nil && p.Trace.Document != p.Document {
+				folder := parse.Escape(lockfile.SourcePath(d.Path))
+				fmt.Fprintf(&rows, "| %s | %s | %s |\n", folder, parse.Escape(p.ID()+" "+p.Title), matrix.TraceCells(p))
+			}
+		}
+	}
+	if rows.Len() > 0 {
+		const head = "# Traces\n\n| Domain | P-rule | Core | Why |\n| --- | --- | --- | --- |\n"
+		e.Lock.Traces = e.add("traces.md", head+rows.String())
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/genblock"
+	"atelier/internal/feature/review"
 	"atelier/internal/parse"
 )
 
@@ -30,7 +31,7 @@ var Names = []string{Domains, Languages, Principles}
 // Pages are the files of the matrix folder.
 var Pages = []genblock.Page{
 	{
-		Name:     "principles-matrix.md",
+		Name:     corpus.MatrixFile,
 		Title:    "Principles Matrix",
 		Sentence: "Every domain principle, and the core principles that it derives from.",
 		Blocks:   []string{Principles},
@@ -50,10 +51,10 @@ func Blocks(c *corpus.Corpus) []*genblock.Block { return genblock.Find(c, Render
 func Known(name string) bool { return slices.Contains(Names, name) }
 
 // Render is the [genblock.Renderer] for the blocks of this package.
-func Render(c *corpus.Corpus, name string) (text string, ok bool) {
+func Render(c *corpus.Corpus, name, path string) (text string, ok bool) {
 	switch name {
 	case Principles:
-		return principles(c), true
+		return principles(c, path), true
 	case Domains:
 		return coverage(c, "Domain", collection(c, false)), true
 	case Languages:
@@ -62,12 +63,28 @@ func Render(c *corpus.Corpus, name string) (text string, ok bool) {
 	return "", false
 }
 
-// computedCells matches the cells at the end of a row that only have marks, counts, or core principles.
-var computedCells = regexp.MustCompile(`(\| *([●○]|\d+|none|C\d+(, C\d+)*)? *)+\| *$`)
+// Needs reports whether a hand-written page needs a block, because the block would have rows.
+func Needs(c *corpus.Corpus, name string) bool {
+	if name == Principles {
+		return len(GeneratedDomains(c)) > 0
+	}
+	return len(collection(c, name == Languages)) > 0
+}
 
-// RowLabel returns a row without its computed cells: "| api P1 Title " for "| api P1 Title | ● | |".
+// GeneratedDomains returns the domains of the block [Principles]: those that have traces, but no hand-written rows.
+// In a corpus without core principles, they need no traces.
+func GeneratedDomains(c *corpus.Corpus) []*corpus.Domain {
+	return xslices.Filter(collection(c, false), func(d *corpus.Domain) bool {
+		return !d.HasMatrixRows() && (d.HasTraces() || !c.Local().HasCores)
+	})
+}
+
+// computedCells matches a run of cells that only have counts or core principles.
+var computedCells = regexp.MustCompile(`(\| *(\d+|none|C\d+(, C\d+)*)? *)+\|`)
+
+// RowLabel returns a row without its computed cells: "| P1 Title | Reason |" for "| P1 Title | C1, C2 | Reason |".
 // Other lines don't change.
-func RowLabel(line string) string { return computedCells.ReplaceAllString(line, "") }
+func RowLabel(line string) string { return computedCells.ReplaceAllString(line, "|") }
 
 // Totals counts the rows of the principles matrix: "190 mappings in 19 domains". Blocks don't
 // contain totals, because any two branches that add a principle would both change them.
@@ -156,56 +173,46 @@ func titleAfter(m *parse.Mention) string {
 	return strings.Trim(capitalizedWord.FindString(m.After()), " ()")
 }
 
-func principles(c *corpus.Corpus) string {
+// principles returns a trace table for each domain, in the form that authors write by hand.
+func principles(c *corpus.Corpus, path string) string {
 	var b strings.Builder
-	domains := collection(c, false)
-	cols := Columns(c)
+	domains := GeneratedDomains(c)
 	b.WriteByte('\n')
-	if len(cols) > 0 {
-		b.WriteString("\n● is the primary core of a principle, ○ another one that it derives from.\n")
+	if len(domains) > 0 {
+		b.WriteString("\nIn each row, the first core principle is the primary one.\n")
 	}
 	for _, d := range domains {
-		fmt.Fprintf(&b, "\n### %s\n\n", parse.Escape(heading(d)))
-		b.WriteString("| Principle |")
-		for _, col := range cols {
-			fmt.Fprintf(&b, " %s |", parse.Escape(col.String()))
-		}
-		b.WriteString("\n|---|" + strings.Repeat(":-:|", len(cols)) + "\n")
+		fmt.Fprintf(&b, "\n## %s\n\n| P-rule | Core | Why |\n|---|---|---|\n", parse.Escape(d.Title()))
 		for _, p := range d.Principles {
-			fmt.Fprintf(&b, "| %s |", parse.Escape(p.Name()+" "+p.Title))
-			marks := Marks(p)
-			for _, col := range cols {
-				if mark := marks[col.Number]; mark != "" {
-					b.WriteString(" " + mark + " |")
-				} else {
-					b.WriteString(" |")
-				}
-			}
-			b.WriteByte('\n')
+			fmt.Fprintf(&b, "| %s | %s |\n", PrincipleCell(p, path), TraceCells(p))
 		}
 	}
 	b.WriteByte('\n')
 	return b.String()
 }
 
-// heading returns a domain's title: "Messaging" for "Messaging — First Principles".
-func heading(d *corpus.Domain) string {
-	title, _, _ := strings.Cut(d.First.Title, " — ")
-	return cmp.Or(title, d.Name)
+// PrincipleCell returns the first cell of a principle's row in the file at a path: a link with its id and title.
+func PrincipleCell(p *corpus.Principle, path string) string {
+	link := review.FileLinks(genblock.RootFrom(path))
+	return "[" + parse.Escape(p.ID()+" "+p.Title) + "](" + link(p) + ")"
 }
 
-// Marks returns the cells of a principle's row by core number: ● under its primary
-// core, ○ under the others.
-func Marks(p *corpus.Principle) map[int]string {
-	out := map[int]string{}
-	for i, n := range p.CoreNumbers() {
-		if i == 0 {
-			out[n] = "●"
-		} else {
-			out[n] = "○"
+// TraceCells returns the two cells of a trace row after the principle, such as "C1, C2 | The reason".
+func TraceCells(p *corpus.Principle) string {
+	return strings.Join(corpus.CoreIDs(p.CoreNumbers()), ", ") + " | " + reason(p)
+}
+
+// reason returns the Markdown of the reason in a principle's trace row, or else of those in its sentence. Links,
+// footnotes, and HTML are reduced to their text, because they may not work in another file.
+func reason(p *corpus.Principle) string {
+	if row := p.Trace; row != nil && row.Why != "" {
+		if written := row.Document.File.Slice(row.WhyCell.Span); !strings.ContainsAny(written, "[<{") {
+			return written
 		}
+		return parse.Escape(row.Why)
 	}
-	return out
+	reasons := xslices.Filter(xslices.Map(p.CoreNumbers(), p.Reason), func(text string) bool { return text != "" })
+	return parse.Escape(strings.Join(reasons, "; "))
 }
 
 // coverage returns a table with each domain's principles per core, unused cores,

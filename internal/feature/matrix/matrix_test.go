@@ -2,6 +2,7 @@ package matrix
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -56,36 +57,50 @@ func whole() map[string]string {
 
 func render(t *testing.T, files map[string]string, name string) string {
 	t.Helper()
-	text, ok := Render(load(t, files), name)
+	text, ok := Render(load(t, files), name, "matrix/page.md")
 	if !ok {
 		t.Fatalf("%s is not made", name)
 	}
 	return text
 }
 
-// TestPrinciples checks the matrix: domains in the order of the manifest, core and
-// languages left out, a row for each principle, traced or not.
+// The block has the domains in the order of the manifest. It leaves out languages and domains without traces.
 func TestPrinciples(t *testing.T) {
+	files := whole()
+	files["domains/zeta/first-principles.md"] = "# Zeta\n\n### P1. One\nThis derives from `C3` (plain) and `C1` (a | b).\n"
+	files["domains/untraced/first-principles.md"] = untraced
 	want := `
 
-● is the primary core of a principle, ○ another one that it derives from.
+In each row, the first core principle is the primary one.
 
-### Zeta
+## Zeta
 
-| Principle | C1 Correctness | C2 Clarity | C3 Simple \| Plain |
-|---|:-:|:-:|:-:|
-| zeta P1 One | | | |
+| P-rule | Core | Why |
+|---|---|---|
+| [P1 One](../domains/zeta/first-principles.md#p1-one) | C3, C1 | plain; a \| b |
 
-### Alpha Beta
+## Alpha Beta
 
-| Principle | C1 Correctness | C2 Clarity | C3 Simple \| Plain |
-|---|:-:|:-:|:-:|
-| alpha P1 Waits are Bounded | ○ | ● | |
-| alpha P2 A \| B | ● | | |
+| P-rule | Core | Why |
+|---|---|---|
+| [P1 Waits are Bounded](../domains/alpha/first-principles.md#p1-waits-are-bounded) | C2, C1 | One sees it |
+| [P2 A \| B](../domains/alpha/first-principles.md#p2-a--b) | C1 | Either |
 
 `
-	if diff := cmp.Diff(want, render(t, whole(), Principles)); diff != "" {
+	if diff := cmp.Diff(want, render(t, files, Principles)); diff != "" {
 		t.Error(diff)
+	}
+
+	// Without markers, the same text is a hand-written matrix, so nothing is left to generate.
+	files["matrix/principles-matrix.md"] = "# Matrix" + want
+	if c := load(t, files); Needs(c, Principles) || len(c.Matrix.TraceTable.Rows) != 3 {
+		t.Errorf("the rows aren't read: %s", render(t, files, Principles))
+	}
+}
+
+func TestLinksStartAtTheFileWithTheBlock(t *testing.T) {
+	if text, _ := Render(load(t, whole()), Principles, "README.md"); !strings.Contains(text, "](domains/alpha/") {
+		t.Errorf("got %s", text)
 	}
 }
 
@@ -117,16 +132,16 @@ func TestCoverage(t *testing.T) {
 // TestWithoutCore checks that the columns are those of the traces where no document
 // defines the cores, with the titles that citations give.
 func TestWithoutCore(t *testing.T) {
-	got := render(t, map[string]string{"domains/alpha/first-principles.md": alpha}, Principles)
-	if !strings.Contains(got, "\n| Principle | C1 Correctness | C2 Clarity |\n") {
+	got := fmt.Sprint(Columns(load(t, map[string]string{"domains/alpha/first-principles.md": alpha})))
+	if got != "[C1 Correctness C2 Clarity]" {
 		t.Errorf("got %s", got)
 	}
 }
 
 func TestColumnForAnUntouchedCore(t *testing.T) {
 	text := alpha + "\n## Notes\n\nC4 (Locality) doesn't apply, and neither does `C6 Least Surprise`. We use C11.\n"
-	got := render(t, map[string]string{"domains/alpha/first-principles.md": text}, Principles)
-	if !strings.Contains(got, "| C2 Clarity | C4 Locality | C6 Least Surprise |\n") {
+	got := fmt.Sprint(Columns(load(t, map[string]string{"domains/alpha/first-principles.md": text})))
+	if got != "[C1 Correctness C2 Clarity C4 Locality C6 Least Surprise]" {
 		t.Errorf("got %s", got)
 	}
 }
@@ -139,7 +154,7 @@ func TestEmpty(t *testing.T) {
 			t.Errorf("%s is %q", name, got)
 		}
 	}
-	if _, ok := Render(load(t, whole()), "agent-checklist"); ok {
+	if _, ok := Render(load(t, whole()), "agent-checklist", "page.md"); ok {
 		t.Error("a block of another maker is made")
 	}
 }
@@ -150,7 +165,7 @@ func TestBlocksAreFreshOnceWritten(t *testing.T) {
 	files := whole()
 	c := load(t, files)
 	for _, page := range Pages {
-		files["matrix/"+page.Name] = page.New(c, Render)
+		files["matrix/"+page.Name] = page.New(c, Render, "matrix/"+page.Name)
 	}
 	again := load(t, files)
 	blocks := Blocks(again)
@@ -189,12 +204,12 @@ func TestTitlesAreEscaped(t *testing.T) {
 		d.Principles[0].Title = hostile
 	}
 	for _, page := range Pages {
-		files["matrix/"+page.Name] = page.New(c, Render)
+		files["matrix/"+page.Name] = page.New(c, Render, "matrix/"+page.Name)
 	}
 	again := load(t, files)
 	for _, page := range Pages {
 		doc := again.Document("matrix/" + page.Name)
-		if len(doc.Generated) != len(page.Blocks) || len(doc.Problems) > 0 || len(doc.RawHTML) > 0 || len(doc.Links) > 0 {
+		if len(doc.Generated) != len(page.Blocks) || len(doc.Problems) > 0 || len(doc.RawHTML) > 0 || len(doc.Links) > 2 {
 			t.Errorf("%s: %d blocks, %v, %v, %v", page.Name, len(doc.Generated), doc.Problems, doc.RawHTML, doc.Links)
 		}
 		for _, table := range doc.Tables {
@@ -205,15 +220,7 @@ func TestTitlesAreEscaped(t *testing.T) {
 			}
 		}
 	}
-	if doc := again.Document("matrix/principles-matrix.md"); doc.Tables[0].Rows[0].Cells[0].Prose.Text != "zeta P1 "+hostile {
+	if doc := again.Document("matrix/principles-matrix.md"); doc.Tables[0].Rows[0].Cells[0].Prose.Text != "P1 "+hostile {
 		t.Errorf("the row shows %q", doc.Tables[0].Rows[0].Cells[0].Prose.Text)
-	}
-}
-
-// TestMarks checks that the first core of a trace row is the primary one.
-func TestMarks(t *testing.T) {
-	p := load(t, whole()).DomainByName("alpha").Principle(1)
-	if diff := cmp.Diff(map[int]string{2: "●", 1: "○"}, Marks(p)); diff != "" {
-		t.Error(diff)
 	}
 }

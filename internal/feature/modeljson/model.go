@@ -51,8 +51,10 @@ type CoreModel struct {
 	Line  int    `json:"line"`
 }
 
-// TraceModel is one row of a trace table.
+// TraceModel is one row of a trace table, or of the matrix.
 type TraceModel struct {
+	// Path is the matrix, or "" if the row is in the principle's own document.
+	Path  string   `json:"path,omitempty"`
 	Line  int      `json:"line"`
 	Cores []string `json:"cores"`
 	Why   string   `json:"why"`
@@ -285,9 +287,12 @@ func domainModel(d *corpus.Domain) DomainModel {
 		}
 		if p.Trace != nil {
 			pm.Trace = &TraceModel{
-				Line:  p.Document.File.Line(p.Trace.Span.Start),
+				Line:  p.Trace.Document.File.Line(p.Trace.Span.Start),
 				Cores: corpus.CoreIDs(p.Trace.Numbers),
 				Why:   p.Trace.Why,
+			}
+			if p.Trace.Document != p.Document {
+				pm.Trace.Path = p.Trace.Document.Path
 			}
 		}
 		out.Principles = append(out.Principles, pm)

@@ -14,8 +14,8 @@ import (
 	"atelier/internal/parse"
 )
 
-// NewPrinciple adds a heading with the domain's next unused number, a trace row, and a violation row.
-// It goes after an id such as "P3", or at the end if after is "".
+// NewPrinciple adds a heading with the domain's next unused number, and its rows in the tables of traces and of
+// violations. It goes after an id such as "P3", or at the end if after is "".
 func NewPrinciple(domain, title, after string) Operation {
 	return func(p *Plan) error {
 		previous, err := findPrevious(p.corpus, domain, after)
@@ -32,10 +32,11 @@ func NewPrinciple(domain, title, after string) Operation {
 		p.insertHeading(d, previous, name.ID, title)
 		label := name.ID + " " + parse.Escape(title)
 		for _, t := range d.TablesOf("trace") {
-			if previous.Trace != nil && t.Span.Contains(previous.Trace.Span.Start) {
+			if previous.Trace != nil && previous.Trace.Document == d && t.Span.Contains(previous.Trace.Span.Start) {
 				p.insertRow(t, traceRowOffset(d, t, previous), "P-rule", label)
 			}
 		}
+		p.insertMatrixRow(previous, label)
 		if tables := d.TablesOf("violation"); len(tables) > 0 {
 			p.insertRow(tables[0], tableEnd(d.File, tables[0].Table), "Principle", label)
 		}
@@ -139,7 +140,8 @@ func (p *Plan) insertHeading(d *corpus.Document, previous *corpus.Principle, id,
 
 // traceRowOffset keeps the order of a trace table, which follows either the headings or the numbers.
 func traceRowOffset(d *corpus.Document, t *corpus.Table, previous *corpus.Principle) int {
-	traced := xslices.Filter(d.Domain.Principles, func(p *corpus.Principle) bool { return p.Trace != nil })
+	hasOwnRow := func(p *corpus.Principle) bool { return p.Trace != nil && p.Trace.Document == d }
+	traced := xslices.Filter(d.Domain.Principles, hasOwnRow)
 	byRow := func(a, b *corpus.Principle) int { return a.Trace.Span.Start - b.Trace.Span.Start }
 	if slices.IsSortedFunc(traced, byRow) {
 		return previous.Trace.Span.End
@@ -152,4 +154,31 @@ func (p *Plan) insertRow(t *corpus.Table, offset int, column, text string) {
 	file := t.Document.File
 	cells := map[int]string{t.Column(column): text}
 	p.replace(file, between(offset, offset), "\n"+rowText(file, t.Table, func(i int) string { return cells[i] }))
+}
+
+// insertMatrixRow adds a row after the first hand-written row of the previous principle in the matrix. It names the
+// domain as that row does.
+func (p *Plan) insertMatrixRow(previous *corpus.Principle, label string) {
+	if len(previous.MatrixRows) == 0 {
+		return
+	}
+	row := previous.MatrixRows[0]
+	file := row.Document.File
+	ref := row.Document.Reference(row.Mention)
+	namesDomain := false
+	cells := make([]string, len(row.Row.Cells))
+	for i, cell := range row.Row.Cells {
+		if cell != row.WhyCell && p.corpus.DomainCalled(cell.Prose.Text) == previous.Domain {
+			cells[i] = file.Slice(cell.Span)
+			namesDomain = true
+		}
+	}
+	if name := ref.CitationSpans().Domain; ref.DomainName() != "" {
+		label = file.Slice(name) + " " + label
+	} else if !namesDomain && row.Document.DomainAt(row.Span.Start) != previous.Domain {
+		label = previous.Domain.Short + " " + label
+	}
+	cells[row.Mention.Block.Column] = label
+	text := rowText(file, row.Row.Table, func(i int) string { return cells[i] })
+	p.replace(file, between(row.Span.End, row.Span.End), "\n"+text)
 }

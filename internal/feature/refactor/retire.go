@@ -12,7 +12,7 @@ import (
 	"atelier/internal/parse"
 )
 
-// Retire deletes a principle's text and trace row, and records its number as a former name. Its
+// Retire deletes a principle's text and trace rows, and records its number as a former name. Its
 // citations and violations move to the principle into. If into is "", the principle's own violation
 // rows are deleted too, and any other citation is a [BlockedError].
 func Retire(name, why, into string) Operation {
@@ -97,8 +97,11 @@ func (p *Plan) retire(old, successor *corpus.Principle) error {
 	p.successors[old] = successor
 	p.resized = append(p.resized, d.Path)
 	p.remove(d.File, sectionSpan(d, old))
-	if old.Trace != nil {
+	if old.Trace != nil && old.Trace.Document == d {
 		p.remove(d.File, wholeLine(d.File, old.Trace.Span))
+	}
+	for _, row := range old.MatrixRows {
+		p.remove(row.Document.File, wholeLine(row.Document.File, row.Span))
 	}
 	p.searchFor(old.Title, "")
 	p.searchFor(old.Name(), "")

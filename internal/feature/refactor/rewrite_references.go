@@ -118,8 +118,26 @@ func (p *Plan) rewriteCitation(ref *corpus.Reference) {
 	if title := p.titles[principle.Section]; title != "" {
 		p.add(titleEdits(ref, titleSpan(ref, principle.Definition), title)...)
 	}
-	if name := p.newDomainName(principle.Domain); name != principle.Domain.Short && ref.DomainName() != "" {
+	p.rewriteDomainName(ref)
+}
+
+// rewriteDomainName renames the domain in a citation, or in the cell or heading that a bare number takes it from.
+// A name that only the domain's title has stays, because a move doesn't change the title.
+func (p *Plan) rewriteDomainName(ref *corpus.Reference) {
+	d := ref.Principle.Domain
+	name := p.newDomainName(d)
+	if name == d.Short {
+		return
+	}
+	file := ref.From.File
+	if ref.DomainName() != "" && p.corpus.DomainByName(ref.DomainName()) != nil {
 		p.add(domainEdit(ref, name))
+	}
+	context := ref.ContextSpan()
+	if old := file.Slice(context); p.corpus.DomainCalled(old) == d && !strings.EqualFold(old, d.Title()) {
+		if !strings.Contains(old, "/") { // a path is a reference of its own
+			p.add(replaceWords(file, context, spellLike(old, name)))
+		}
 	}
 }
 

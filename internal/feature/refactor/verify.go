@@ -135,7 +135,11 @@ func (p *Plan) whyBroken(ref *corpus.Reference, target corpus.Name) string {
 	if m := ref.Mention; title != "" && m != nil && m.InCode && m.Path == "" {
 		return fmt.Sprintf("`%s %s` would be read as code; remove the backticks", ref.Text, title)
 	}
-	return fmt.Sprintf("“%s” would no longer mean %s", ref.Text, target)
+	reason := fmt.Sprintf("“%s” would no longer mean %s", ref.Text, target)
+	if context := ref.ContextSpan(); context.Len() > 0 {
+		reason += fmt.Sprintf("; line %d names its domain", ref.From.File.Line(context.Start))
+	}
+	return reason
 }
 
 // isReplaced reports whether the plan deletes a reference on purpose, or the title that contains it.

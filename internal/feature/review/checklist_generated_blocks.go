@@ -35,11 +35,11 @@ var Pages = []genblock.Page{
 }
 
 // Render returns the text of a block, without its markers: one line per principle, with its lead and its source.
-func Render(c *corpus.Corpus, name string) (text string, ok bool) {
+func Render(c *corpus.Corpus, name, path string) (text string, ok bool) {
 	if !Known(name) {
 		return "", false
 	}
-	link := FileLinks(strings.Repeat("../", strings.Count(c.Config.Review, "/")+1))
+	link := FileLinks(genblock.RootFrom(path))
 	marker := task
 	introduction := peerIntroduction
 	if name == AgentChecklist {

@@ -246,7 +246,7 @@ func TestItemsKeepTheirIntroduction(t *testing.T) {
 		texts[format] = written(t, s.All(), format)
 	}
 	for _, block := range Names {
-		texts[block], _ = Render(s.Corpus, block)
+		texts[block], _ = Render(s.Corpus, block, "review/checklist.md")
 	}
 	inOrder := regexp.MustCompile(`(?s)Reject these:.*Tabs.*Ask for these:.*Tests.*Pitfalls › Threads.*Shared maps`)
 	perRow := regexp.MustCompile(`Long lines.*Reject these:\r\n.*Tests.*Ask for these:\r\n.*maps.*Pitfalls › Threads\r\n`)

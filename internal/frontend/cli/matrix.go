@@ -15,7 +15,8 @@ func newMatrix(a *app) *cobra.Command {
 		Long: `Updates the principles matrix and the coverage tables. atelier changes only the
 text between the atelier:begin and atelier:end markers.
 
-If a table isn't in any file yet, atelier creates its file.`,
+Hand-written rows are never replaced. atelier appends a block with the other
+domains, or creates the file if it is missing.`,
 		Example: `  atelier matrix
   atelier matrix --check     # for CI: fail if a table is outdated`,
 		Args:        cobra.NoArgs,

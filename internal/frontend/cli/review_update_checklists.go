@@ -15,7 +15,8 @@ func newReviewUpdate(a *app) *cobra.Command {
 		Long: `Updates the checklist for coding agents and the checklist for people. atelier
 changes only the text between the atelier:begin and atelier:end markers.
 
-If a checklist isn't in any file yet, atelier creates its file.`,
+If a checklist isn't in any file yet, atelier appends it to its file, or creates
+the file.`,
 		Example: `  atelier review update
   atelier review update --check     # for CI: fail if a checklist is outdated`,
 		Annotations: map[string]string{exitOne: "--check found an outdated block, or the source of a block has errors"},

@@ -1,0 +1,232 @@
+package corpus
+
+import (
+	"slices"
+	"sort"
+	"strings"
+	"unicode/utf8"
+
+	"atelier/internal/base/config"
+	"atelier/internal/base/source"
+	"atelier/internal/corpus/filetree"
+	"atelier/internal/parse"
+)
+
+// A document about several domains, such as the matrix, a checklist, or a guide, has no domain of its own. There,
+// a bare number takes its domain from its context: a cell of its row, or else a heading above it.
+
+// usesContext reports whether the bare numbers of a document take their domain from a cell or a heading.
+func (d *Document) usesContext() bool {
+	c := d.corpus
+	if d.Domain != nil || d.Kind == KindCore || d.Kind == KindManifest || d.Kind == KindRoadmap {
+		return false
+	}
+	inFolder := filetree.InFolder(d.Path, c.Config.Matrix) || filetree.InFolder(d.Path, c.Config.Review)
+	return inFolder || d.Imported() || (d.Kind == KindGuide && !d.lacksBase())
+}
+
+// lacksBase reports whether a document derives from principles that don't exist. Its numbers mean those.
+func (d *Document) lacksBase() bool {
+	if d.Header == nil || d.Header.Base == nil {
+		return false
+	}
+	base := d.Header.Base.Path
+	return config.DomainOf(base) != "" && d.corpus.byPath[base] == nil
+}
+
+// contextScope returns the domain that the context gives to a bare number. If it doesn't give exactly one, the
+// number is recorded in [Document.WithoutDomain], and the result is nil.
+func (r *resolver) contextScope(m *parse.Mention) *scope {
+	if !r.usesContext || m.Block.Generated {
+		return nil
+	}
+	s := r.contextOf(m.Block.TableRow(), m.Block.Section)
+	if s == nil && m.Number <= maxProseNumber {
+		r.d.WithoutDomain = append(r.d.WithoutDomain, m)
+	}
+	return s
+}
+
+// contextOf returns the only domain that a row names, or else the nearest heading that names any. Both may be nil.
+func (r *resolver) contextOf(row *parse.Row, section *parse.Section) *scope {
+	var named []*scope
+	if row != nil {
+		named = r.remember(row, func() []*scope { return r.rowDomains(row) })
+	}
+	for ; len(named) == 0 && section != nil; section = section.Parent {
+		named = r.remember(section, func() []*scope { return r.headingDomains(section.Block) })
+	}
+	if len(named) != 1 {
+		return nil
+	}
+	return named[0]
+}
+
+// remember returns the different domains that a row or a section names. It reads each of them only once.
+func (r *resolver) remember(place any, read func() []*scope) []*scope {
+	named, isKnown := r.contexts[place]
+	if !isKnown {
+		named = slices.CompactFunc(read(), func(a, b *scope) bool { return a.domain == b.domain && a.path == b.path })
+		r.contexts[place] = named
+	}
+	return named
+}
+
+// rowDomains returns the domains whose name is a whole cell. The reason of a trace doesn't count, because it may be
+// the title of a core principle, such as "Observability".
+func (r *resolver) rowDomains(row *parse.Row) (named []*scope) {
+	var reason *parse.Block
+	if t := r.d.traceTables[row.Table]; t != nil {
+		reason = t.Cell(row, "Why")
+	}
+	for _, cell := range row.Cells {
+		if s := r.calledScope(cell.Prose, 0, len(cell.Prose.Text)); s != nil && cell != reason {
+			named = append(named, s)
+		}
+	}
+	return named
+}
+
+// calledScope returns the context of the domain that a range of text names, or nil.
+func (r *resolver) calledScope(prose *parse.Prose, start, end int) *scope {
+	d := r.c.DomainCalled(prose.Text[start:end])
+	if d == nil || d.Selected() {
+		return nil
+	}
+	return &scope{domain: d, context: prose.Span(start, end)}
+}
+
+// headingDomains returns the domains that a heading names by paths, or else by whole words.
+func (r *resolver) headingDomains(heading *parse.Block) []*scope {
+	if named := r.pathDomains(heading); len(named) > 0 {
+		return named
+	}
+	var named []*scope
+	words := r.withoutMentions(heading)
+	for start := 0; start < len(words); start++ {
+		if !startsName(words, start) {
+			continue
+		}
+		for end := min(len(words), start+r.c.called.longest); end > start; end-- {
+			if !endsName(words, end) || words[start:end] != heading.Prose.Text[start:end] {
+				continue
+			}
+			if s := r.calledScope(heading.Prose, start, end); s != nil {
+				named = append(named, s)
+				start = end
+			}
+		}
+	}
+	return named
+}
+
+// pathDomains returns the domains that the paths and links of a heading point into, except for citations.
+func (r *resolver) pathDomains(heading *parse.Block) (named []*scope) {
+	add := func(ref *Reference) {
+		if s := r.pathScope(ref); s != nil {
+			named = append(named, &scope{domain: s.domain, path: s.path})
+		}
+	}
+	for _, m := range heading.Mentions {
+		if m.Path != "" && m.Principle == 0 {
+			add(r.mention(m))
+		}
+	}
+	for _, link := range heading.Prose.Links() {
+		if !slices.ContainsFunc(heading.MentionsWithin(link.Start, link.End), isPrincipleMention) {
+			add(r.d.byLink[link.Link])
+		}
+	}
+	return named
+}
+
+// isPrincipleMention is true for "P4" and for a path such as "billing/P4".
+func isPrincipleMention(m *parse.Mention) bool {
+	return m.Kind == parse.PrincipleMention || m.Principle > 0
+}
+
+// withoutMentions returns the start of a heading, with spaces in place of its citations, their domains, and their
+// titles. For example, only "Queues" is left of "Queues (Errors P1 Errors are Data, C7 Observability)".
+func (r *resolver) withoutMentions(heading *parse.Block) string {
+	text := heading.Prose.Text
+	words := []byte(text[:min(len(text), maxTitleLength)])
+	for _, m := range heading.MentionsWithin(0, len(words)) {
+		if m.Kind == parse.BareMention && m.Principle == 0 {
+			continue // two words with a slash
+		}
+		start := m.Start
+		if m.Kind == parse.PrincipleMention && strings.HasSuffix(m.Before(), " ") {
+			if s := r.domainEndingAt(m, m.Start-1); s != nil && s.name != "" {
+				start = s.start
+			}
+		}
+		for i := start; i < min(r.titleEnd(m), len(words)); i++ {
+			words[i] = ' '
+		}
+	}
+	return string(words)
+}
+
+// titleEnd returns the end of what may be the title after a number, or else the end of the mention.
+func (r *resolver) titleEnd(m *parse.Mention) int {
+	if m.Kind != parse.CoreMention && !isPrincipleMention(m) {
+		return m.End
+	}
+	var title *CitedTitle
+	if m.Kind == parse.CoreMention && r.c.Core != nil {
+		title = claim(m, r.c.Core.titles)
+	}
+	if text, start, _ := following(m); title == nil && startsUpper(text) {
+		title = titleBetween(m, start, start+len(text))
+	}
+	if title == nil {
+		return m.End
+	}
+	return title.Start + len(title.Text)
+}
+
+// startsName reports whether a word starts at an offset.
+func startsName(text string, at int) bool {
+	before, _ := utf8.DecodeLastRuneInString(text[:at])
+	first, _ := utf8.DecodeRuneInString(text[at:])
+	return isNameRune(first) && !isNameRune(before)
+}
+
+// endsName reports whether a name can end at an offset. It may end with a sign, as "C++" does.
+func endsName(text string, at int) bool {
+	if at == len(text) {
+		return true
+	}
+	next, _ := utf8.DecodeRuneInString(text[at:])
+	return utf8.RuneStart(text[at]) && !isNameRune(next) && text[at-1] != ' '
+}
+
+// DomainAt returns the domain that a bare number at an offset would belong to, or nil.
+func (d *Document) DomainAt(offset int) *Domain {
+	if !d.usesContext() {
+		return d.Domain
+	}
+	var section *parse.Section
+	var row *parse.Row
+	next := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.Start > offset })
+	if next > 0 {
+		section = d.Blocks[next-1].Section
+		row = d.Blocks[next-1].TableRow()
+	}
+	if row != nil && offset > row.Span.End {
+		row = nil
+	}
+	if s := d.newResolver().contextOf(row, section); s != nil {
+		return s.domain
+	}
+	return nil
+}
+
+// ContextSpan returns the cell, or the words of a heading, from which a bare number takes its domain. It is empty
+// for other references.
+func (r *Reference) ContextSpan() source.Span {
+	if r.scope == nil {
+		return source.Span{}
+	}
+	return r.scope.context
+}
