@@ -157,6 +157,8 @@ type Principle struct {
 	// HasWrittenID means that the author gave a selected rule its id. Other ids change with the title.
 	HasWrittenID bool
 	idIsName     bool // no other domain has the id, and it has a prefix
+	// paths are the globs of a selected rule's entry, or else those of its document.
+	paths []string
 }
 
 // IsDuplicate reports whether an earlier principle of the domain has the same number.

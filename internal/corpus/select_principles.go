@@ -32,6 +32,7 @@ type selectedRule struct {
 	*parse.Candidate
 	domain   *Domain
 	selector *config.Selector
+	paths    []string
 }
 
 func newSelection(c *Corpus) *selection {
@@ -192,17 +193,23 @@ func (s *selection) add(name, place string, selector *config.Selector, d *Docume
 	}
 	d.Domain = cmp.Or(d.Domain, domain)
 	exact := config.Selector{Each: selector.Each, With: selector.With, Under: selector.Under, Skip: selector.Skip}
+	exact.Paths = selector.Paths
 	i := slices.IndexFunc(domain.Selectors, func(other config.Selector) bool {
 		sameSections := slices.Equal(other.Under, exact.Under) && slices.Equal(other.Skip, exact.Skip)
-		return other.Each == exact.Each && other.With == exact.With && sameSections
+		sameForm := other.Each == exact.Each && other.With == exact.With
+		return sameForm && sameSections && slices.Equal(other.Paths, exact.Paths)
 	})
 	if i < 0 {
 		i = len(domain.Selectors)
 		domain.Selectors = append(domain.Selectors, exact)
 	}
 	domain.Selectors[i].Files = append(domain.Selectors[i].Files, d.Path)
+	paths := selector.Paths
+	if len(paths) == 0 {
+		paths = d.validPaths()
+	}
 	for _, rule := range rules {
-		s.rules[d] = append(s.rules[d], selectedRule{rule, domain, selector})
+		s.rules[d] = append(s.rules[d], selectedRule{rule, domain, selector, paths})
 	}
 }
 
@@ -274,6 +281,7 @@ func (d *Document) addSelected(rule selectedRule) {
 	p := &Principle{Domain: rule.domain, Document: d, Definition: &rule.Definition, HasWrittenID: rule.HasID}
 	p.Introduction = rule.Introduction
 	p.Form = rule.selector.Each
+	p.paths = rule.paths
 	p.Domain.Principles = append(p.Domain.Principles, p)
 	p.Number = len(p.Domain.Principles)
 	d.Selected = append(d.Selected, p)

@@ -20,6 +20,9 @@ const PrinciplesFile = "first-principles.md"
 // MaxSelectors limits the entries of the setting "principles", because each one may read all documents.
 const MaxSelectors = 100
 
+// maxSelectorPaths limits the globs under "paths" in one entry, because each one is matched with all changed files.
+const maxSelectorPaths = 100
+
 // The values of the keys "each" and "with".
 var (
 	Forms   = []string{"h1", "h2", "h3", "h4", "h5", "h6", "file", "item", "paragraph", "row"}
@@ -36,6 +39,8 @@ type Selector struct {
 	// Under and Skip name the headings of the sections to read and to leave out. Skip takes precedence.
 	Under []string `json:"under,omitempty"`
 	Skip  []string `json:"skip,omitempty"`
+	// Paths are the globs of the code that the rules apply to. Without any, each document can declare its own.
+	Paths []string `json:"paths,omitempty"`
 	// Domain replaces the name that is derived from the path, unless it is "".
 	Domain string `json:"-"`
 
@@ -56,7 +61,8 @@ func (s *Selector) Matches(name string) bool {
 	return MatchDocument(s.Included(), name) && !slices.ContainsFunc(s.Files, excludes)
 }
 
-// Validate returns an error if the selector is incomplete, or has an unknown form or filter.
+// Validate returns an error if the selector is incomplete, or has an unknown form, an unknown filter, or an
+// invalid glob in its paths.
 func (s *Selector) Validate() error {
 	switch {
 	case len(s.Included()) == 0:
@@ -66,6 +72,13 @@ func (s *Selector) Validate() error {
 			plaintext.List(Forms, "or"))
 	case s.With != "" && !slices.Contains(Filters, s.With):
 		return fmt.Errorf("with must be %s", plaintext.List(Filters, "or"))
+	case len(s.Paths) > maxSelectorPaths:
+		return fmt.Errorf("paths has more than %d globs; combine them with wildcards", maxSelectorPaths)
+	}
+	for _, glob := range s.Paths {
+		if problem := GlobProblem(glob); problem != "" {
+			return errors.New(problem)
+		}
 	}
 	return nil
 }
@@ -86,6 +99,7 @@ func (s *Selector) Lines() []string {
 	add("with", s.With)
 	add("under", s.Under...)
 	add("skip", s.Skip...)
+	add("paths", s.Paths...)
 	add("domain", s.Domain)
 	return lines
 }
@@ -146,6 +160,8 @@ func (r *reader) selector(n ast.Node) {
 			s.Under = r.selectorValues(pair, &s)
 		case "skip":
 			s.Skip = r.selectorValues(pair, &s)
+		case "paths":
+			s.Paths = r.codeGlobs(pair)
 		case "domain":
 			domain, ok := r.text(pair.Value, name)
 			if ok && !domainName.MatchString(domain) {
@@ -155,7 +171,8 @@ func (r *reader) selector(n ast.Node) {
 			s.Domain = domain
 			s.places[domain] = r.spanOf(pair.Value, domain)
 		default:
-			r.unknownKey(pair.Key, name, " in principles", []string{"files", "each", "with", "under", "skip", "domain"})
+			keys := []string{"files", "each", "with", "under", "skip", "paths", "domain"}
+			r.unknownKey(pair.Key, name, " in principles", keys)
 		}
 	}
 	if len(r.problems) > before {

@@ -67,7 +67,7 @@ func (r *reader) exception(n ast.Node) {
 			e.Item, _ = r.text(pair.Value, name)
 			e.Span = r.spanOf(pair.Value, e.Item)
 		case "paths":
-			e.Paths = r.exceptionPaths(pair)
+			e.Paths = r.codeGlobs(pair)
 		case "reason":
 			e.Reason, _ = r.text(pair.Value, name)
 		case "by":
@@ -94,8 +94,8 @@ func (r *reader) exception(n ast.Node) {
 	}
 }
 
-// exceptionPaths reads globs of code, which may match nothing. A trailing slash means a whole folder.
-func (r *reader) exceptionPaths(pair *ast.MappingValueNode) (globs []string) {
+// codeGlobs reads globs of code, which may match nothing. A trailing slash means a whole folder.
+func (r *reader) codeGlobs(pair *ast.MappingValueNode) (globs []string) {
 	before := len(r.problems)
 	r.each(pair.Value, func(n ast.Node) {
 		if glob, ok := r.text(n, "an entry of paths"); ok && r.validGlob(n, glob) {

@@ -104,10 +104,14 @@ func proseLines(d *corpus.Document) iter.Seq[int] {
 func markdownFrontMatter(p *check.Pass) {
 	p.Forward()
 	eachDocument(malformedAliases)(p)
-	for _, d := range p.Corpus.Domains {
-		for _, glob := range d.DeclaredPaths() {
+	for _, d := range p.Corpus.Documents {
+		if d.Domain == nil || (d != d.Domain.First && !d.Domain.Selected()) {
+			continue
+		}
+		globs, key := d.DeclaredPaths()
+		for _, glob := range globs {
 			if problem := config.GlobProblem(glob); problem != "" {
-				p.Report(diag.At(d.First.File, d.First.Front.Keys["paths"], glob).
+				p.Report(diag.At(d.File, d.Front.Keys[key], glob).
 					Say("%s", problem).
 					Help("use a glob such as “src/**/*.go”"))
 			}

@@ -290,7 +290,8 @@ func (r *revision) domainPaths(name string, domain *corpus.Domain) *watchedList 
 	list := &watchedList{removed: "stops applying %s", place: rules.AtSetting(r.current.Config, "paths", "")}
 	globs := r.corpus.Scope(domain)
 	// Findings in imported files are hidden, so those stay at the setting.
-	if slices.Equal(globs, domain.DeclaredPaths()) && !domain.First.Imported() {
+	declared, _ := domain.First.DeclaredPaths()
+	if slices.Equal(globs, declared) && !domain.First.Imported() {
 		list.place = rules.AtFile(r.current, domain.First.Path)
 	}
 	subject := "the domain " + rules.InQuotes(name) + " to "

@@ -78,15 +78,29 @@ func changedFiles(own, other *corpus.Corpus) (paths []string) {
 	return paths
 }
 
-// changedScopes has a line for each imported domain that now applies to other files.
+// changedScopes has a line for each imported domain, or else each adopted document, that now applies to other files.
 func changedScopes(before, after *corpus.Corpus) (lines []string) {
-	scope := func(c *corpus.Corpus, d *corpus.Domain) string {
-		return cmp.Or(strings.Join(c.Scope(d), ", "), "all source files")
+	compare := func(name string, old, now []string) {
+		describe := func(globs []string) string { return cmp.Or(strings.Join(globs, ", "), "all source files") }
+		if !slices.Equal(old, now) {
+			lines = append(lines, fmt.Sprintf("%s: %s → %s", name, describe(old), describe(now)))
+		}
 	}
 	for _, old := range before.ImportedPart().Domains {
 		d := after.CurrentDomain(old.Name)
-		if d != nil && !slices.Equal(old.DeclaredPaths(), d.DeclaredPaths()) && scope(before, old) != scope(after, d) {
-			lines = append(lines, fmt.Sprintf("%s: %s → %s", d.Name, scope(before, old), scope(after, d)))
+		if d == nil || len(after.ConfiguredPaths(d)) > 0 {
+			continue
+		}
+		if !d.Selected() || len(d.Documents) == 1 {
+			compare(d.Name, before.Scope(old), after.Scope(d))
+			continue
+		}
+		was := before.DocumentScopes(old)
+		now := after.DocumentScopes(d)
+		for _, document := range d.Documents {
+			if globs, existed := was[document.Path]; existed {
+				compare(lockfile.SourcePath(document.Path), globs, now[document.Path])
+			}
 		}
 	}
 	return lines

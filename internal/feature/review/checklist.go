@@ -25,7 +25,7 @@ type Domain struct {
 	*corpus.Domain
 	// Key is its unique name, and Title is its heading: "Messaging" for "Messaging — First Principles".
 	Key, Title string
-	// Paths are the globs of the code that it applies to. Without any, it applies to all source files.
+	// Paths are the globs of the code that any of its principles applies to. Without any, that is all source files.
 	Paths []string
 	// Files are the changed files that it applies to, or nil if the checklist isn't for a change.
 	Files []string
@@ -75,6 +75,8 @@ type Principle struct {
 	// Caption is the result of [corpus.Principle.Caption]. Every format shows it, and the principle's Introduction.
 	Caption string
 	Lead    parse.Lead
+	// Paths are the globs of the code that it applies to. Without any, it applies to all source files.
+	Paths []string
 	Mistakes
 }
 
@@ -98,7 +100,7 @@ type Filter struct {
 	Domains, Principles []string
 	// Documents has paths. A document selects its violations, their principles, and the principles that it defines.
 	Documents []string
-	// Change selects the domains that apply to its files, and the exceptions that cover one of these files.
+	// Change selects the principles that apply to its files, and the exceptions that cover one of these files.
 	Change *Change
 }
 
@@ -220,21 +222,29 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 			continue
 		}
 		section := &Domain{Domain: d, Key: s.Corpus.DomainKey(d), Title: d.Title(), Paths: s.Corpus.Scope(d)}
-		if chosen.change != nil {
-			section.Files = chosen.change.filesIn(section.Paths)
-			section.General = len(section.Paths) == 0 && !isNarrowed
-			if len(section.Files) == 0 {
-				continue
-			}
-		}
+		scopeOf := s.Corpus.Scopes(d)
 		for _, p := range d.Principles {
 			if allows(chosen.principles, p) && (allows(chosen.documents, p.Document) || breached[p]) {
-				section.Principles = append(section.Principles, s.checkbox(p))
+				box := s.checkbox(p)
+				box.Paths = scopeOf(p)
+				section.Principles = append(section.Principles, box)
+			}
+		}
+		if chosen.change != nil {
+			section.narrowTo(chosen.change)
+			section.General = section.General && !isNarrowed
+			if len(section.Files) == 0 {
+				continue
 			}
 		}
 		domains = append(domains, section)
 	}
 	return domains
+}
+
+// breachesOwnDomain reports whether one of the violation's principles is in the domain that lists it.
+func (v *Violation) breachesOwnDomain() bool {
+	return slices.ContainsFunc(v.Principles, func(p *corpus.Principle) bool { return p.Domain == v.Domain })
 }
 
 // distribute adds the violations and the exceptions to the domains.
@@ -259,6 +269,9 @@ func (s *RuleSet) distribute(violations []*Violation, domains []*Domain, chosen 
 		at := byDomain[v.Domain]
 		for _, p := range slices.Backward(slices.Concat(v.Principles, v.Secondary)) {
 			at = cmp.Or(byPrinciple[p], at)
+		}
+		if chosen.change != nil && at == byDomain[v.Domain] && v.breachesOwnDomain() {
+			continue // its principle doesn't apply to the changed files
 		}
 		byViolation[v] = at
 		if at.domain != nil && !at.domain.General {
