@@ -19,6 +19,11 @@ var (
 	markdownWithWWW = sync.OnceValue(func() parser.Parser { return newMarkdown(bareLinks{www: true}) })
 )
 
+// gitHubMarkdown parses a text as GitHub does.
+var gitHubMarkdown = sync.OnceValue(func() parser.Parser {
+	return newGFM(bareLinks{www: true}, parser.NewHTMLBlockParser())
+})
+
 // parserFor returns the parser for a file.
 func parserFor(name, content string) parser.Parser {
 	switch {
@@ -32,6 +37,27 @@ func parserFor(name, content string) parser.Parser {
 
 // newMarkdown returns a parser for GitHub's Markdown and the extensions in docs/markdown.md.
 func newMarkdown(links bareLinks) parser.Parser {
+	p := newGFM(links, withoutComponents{markdownInHTML{wholePre{parser.NewHTMLBlockParser()}}})
+	p.AddOptions(
+		parser.WithInlineParsers(
+			util.Prioritized(inlineMath{}, 150),
+			util.Prioritized(attributeListParser{}, 200),
+			util.Prioritized(emojiParser{}, 200),
+		),
+		parser.WithBlockParsers(
+			util.Prioritized(containerParser{triggers: "!?", firstLine: indentedAdmonition}, 50),
+			util.Prioritized(containerParser{triggers: ":", firstLine: fencedAdmonition}, 50),
+			util.Prioritized(containerParser{triggers: "=", firstLine: indentedTab}, 50),
+			util.Prioritized(containerParser{triggers: "<", firstLine: tabItem}, 50),
+			util.Prioritized(importParser{}, 50),
+			util.Prioritized(mathBlocks{}, 750),
+		),
+	)
+	return p
+}
+
+// newGFM returns a parser for GitHub's Markdown, with a parser for its blocks of HTML.
+func newGFM(links bareLinks, htmlBlocks parser.BlockParser) parser.Parser {
 	blocks := parser.DefaultBlockParsers()
 	for i, p := range blocks {
 		switch block := p.Value.(parser.BlockParser); block {
@@ -40,7 +66,7 @@ func newMarkdown(links bareLinks) parser.Parser {
 		case parser.NewFencedCodeBlockParser():
 			blocks[i].Value = &fenceWatcher{block}
 		case parser.NewHTMLBlockParser():
-			blocks[i].Value = withoutComponents{markdownInHTML{wholePre{block}}}
+			blocks[i].Value = htmlBlocks
 		}
 	}
 	inlines := parser.DefaultInlineParsers()
@@ -72,19 +98,8 @@ func newMarkdown(links bareLinks) parser.Parser {
 			util.Prioritized(boundedMarks{gfmStrikethrough{extension.NewStrikethroughParser()}}, 500),
 			util.Prioritized(gfmTasks{extension.NewTaskCheckBoxParser()}, 0),
 			util.Prioritized(boundedReferences{extension.NewFootnoteParser()}, 101),
-			util.Prioritized(inlineMath{}, 150),
-			util.Prioritized(attributeListParser{}, 200),
-			util.Prioritized(emojiParser{}, 200),
 			util.Prioritized(links, 999),
 		),
-		parser.WithBlockParsers(
-			util.Prioritized(containerParser{triggers: "!?", firstLine: indentedAdmonition}, 50),
-			util.Prioritized(containerParser{triggers: ":", firstLine: fencedAdmonition}, 50),
-			util.Prioritized(containerParser{triggers: "=", firstLine: indentedTab}, 50),
-			util.Prioritized(containerParser{triggers: "<", firstLine: tabItem}, 50),
-			util.Prioritized(importParser{}, 50),
-		),
-		parser.WithBlockParsers(util.Prioritized(mathBlocks{}, 750)),
 		parser.WithBlockParsers(util.Prioritized(boundedNesting{footnotes}, 999)),
 		parser.WithASTTransformers(util.Prioritized(extension.NewFootnoteASTTransformer(), 999)),
 	)

@@ -100,12 +100,15 @@ func parseFile(file *source.File, masked []source.Span) *Document {
 }
 
 func parseTree(name string, src []byte, body int) (ast.Node, *parseBudget) {
+	return parseWith(parserFor(name, util.BytesToReadOnlyString(src)), src, body)
+}
+
+func parseWith(p parser.Parser, src []byte, body int) (ast.Node, *parseBudget) {
 	reader := text.NewReader(src)
 	reader.Advance(body)
 	pc := parser.NewContext()
 	budget := newBudget(len(src))
 	pc.Set(budgetKey, budget)
-	p := parserFor(name, util.BytesToReadOnlyString(src))
 	return p.Parse(reader, parser.WithContext(pc)), budget
 }
 
