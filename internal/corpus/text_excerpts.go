@@ -2,6 +2,7 @@ package corpus
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"sort"
 	"strings"
@@ -114,6 +115,27 @@ func (p *Principle) Markdown() string {
 		}
 	}
 	return strings.Join(parts, "\n\n")
+}
+
+// LocalLinks returns the links and images that lead to a path, by their destination. In a copy of the text in another
+// folder, they need other destinations.
+func (d *Document) LocalLinks() map[string]*Reference {
+	links := map[string]*Reference{}
+	for _, ref := range d.References {
+		if ref.Link != nil && ref.Link.Kind != parse.AutoLink && !external(ref.Text) && ref.Problem != NoScheme {
+			links[ref.Text] = ref
+		}
+	}
+	return links
+}
+
+// LinkFrom returns a destination for the target of a link, given the path from the linking file to that target.
+func (r *Reference) LinkFrom(relativePath string) string {
+	address := url.URL{Path: relativePath}
+	if _, fragment, _ := strings.Cut(r.Text, "#"); r.Status != Dangling {
+		address.Fragment = decoded(fragment)
+	}
+	return strings.NewReplacer("(", "%28", ")", "%29", "'", "%27").Replace(address.String())
 }
 
 // maxSentenceLength limits the bytes quoted on each side of a mention, to avoid quadratic output.
