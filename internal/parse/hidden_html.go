@@ -307,9 +307,9 @@ func (s *htmlScanner) endOf(first int) int {
 func (t htmlTag) implicitlyEnds(open string) bool {
 	if !t.closing {
 		if open == "p" {
-return blockTags[t.name] && parents[t.name] == nil
-}
-return EndsBefore(open, t.name)
+			return blockTags[t.name] && parents[t.name] == nil
+		}
+		return EndsBefore(open, t.name)
 	}
 	isInTable := t.name == "table" && (open == "td" || open == "th")
 	isAroundParagraph := open == "p" && blockTags[t.name] && t.name != "p" && parents[t.name] == nil

@@ -190,8 +190,10 @@ func applyCuts(file *source.File, cuts []cut, separator string) []byte {
 				continue
 			}
 			out = beforeMargin
-			if blankAbove && blankBelow {
-				at = min(at+len("\n"), len(text))
+			if blankAbove && at == len(text) {
+				out = bytes.TrimSuffix(out, []byte("\n"))
+			} else if blankAbove && blankBelow {
+				at += len("\n")
 			}
 		case endsLine:
 			out = bytes.TrimRight(out, " \t")
