@@ -129,14 +129,15 @@ func (d *Document) LocalLinks() map[string]*Reference {
 	return links
 }
 
-// LinkFrom returns a destination for the target of a link, given the path from the linking file to that target.
-func (r *Reference) LinkFrom(relativePath string) string {
-	address := url.URL{Path: relativePath}
-	if _, fragment, _ := strings.Cut(r.Text, "#"); r.Status != Dangling {
-		address.Fragment = decoded(fragment)
+// LinkTo returns a destination for a link whose target has another URL now. It keeps a correct fragment.
+func (r *Reference) LinkTo(escapedURL string) string {
+	if _, fragment, _ := strings.Cut(r.Text, "#"); fragment != "" && r.Status != Dangling {
+		escapedURL += "#" + (&url.URL{Fragment: decoded(fragment)}).EscapedFragment()
 	}
-	return strings.NewReplacer("(", "%28", ")", "%29", "'", "%27").Replace(address.String())
+	return markdownUnsafe.Replace(escapedURL)
 }
+
+var markdownUnsafe = strings.NewReplacer("(", "%28", ")", "%29", "'", "%27")
 
 // maxSentenceLength limits the bytes quoted on each side of a mention, to avoid quadratic output.
 const maxSentenceLength = 2000

@@ -11,6 +11,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/corpus"
 	"atelier/internal/feature/review"
 	"atelier/internal/parse"
 )
@@ -27,7 +28,7 @@ var tools = []tool{
 	{"agents-md", nil, (*renderer).agentsMD},
 	{"claude", []string{".claude", "CLAUDE.md"}, func(r *renderer) { r.skill(claudeSkill) }},
 	{"copilot", []string{".github/copilot-instructions.md", ".github/instructions"}, (*renderer).copilot},
-	{"cursor", []string{".cursor", ".cursorrules"}, func(r *renderer) { r.domains(cursorLayout) }},
+	{"cursor", []string{".cursor", ".cursorrules"}, (*renderer).cursor},
 	{"bugbot", []string{bugbotFile}, (*renderer).bugbot},
 }
 
@@ -69,6 +70,8 @@ type layout struct {
 var (
 	// The skills refer to these files. They have no limit, so they have all rules as they are written.
 	sharedLayout = layout{"", ".atelier/rules/*.md", noFrontMatter, 0, 0}
+	// These are copies of adopted documents, if the corpus is in another repository.
+	detachedLayout = layout{"", ".atelier/rules/documents/*.md", noFrontMatter, 0, 0}
 	// Bugbot gets these files only if its own file is too small.
 	bugbotLayout  = layout{"Bugbot", ".atelier/rules/bugbot/*.md", noFrontMatter, maxBugbotSize, 0}
 	copilotLayout = layout{
@@ -76,6 +79,8 @@ var (
 	}
 	cursorLayout = layout{"Cursor", ".cursor/rules/atelier-*.mdc", cursorFrontMatter, 0, maxCursorLines}
 )
+
+func (l layout) path(name string) string { return strings.Replace(l.glob, "*", name, 1) }
 
 func noFrontMatter(string, []string) string { return "" }
 
@@ -103,11 +108,33 @@ func joinGlobs(globs []string) string {
 
 // A renderer collects the files of the chosen tools. A file can occur twice.
 type renderer struct {
-	rules *review.Checklist
+	// rules have atelier's own format, and adopted has the documents of all others.
+	rules   *review.Checklist
+	adopted []adopted
 	// folder is the path from the project to the corpus: empty, or with a trailing slash.
-	folder   string
+	folder string
+	// detached means that the corpus is in another repository.
+	detached bool
+
 	files    []file
 	warnings []string
+	tooLong  []string // the documents without room in the files of the current tool
+	err      error
+}
+
+func newRenderer(c *corpus.Corpus, state State) *renderer {
+	all := review.NewRuleSet(c).All()
+	r := &renderer{rules: all.InFormat(), adopted: listAdopted(all), detached: state.External && state.Corpus == ""}
+	if state.Corpus != "" {
+		r.folder = state.Corpus + "/"
+	}
+	return r
+}
+
+// locate returns the location of a file in the project.
+func (r *renderer) locate(name string) review.Location {
+	up := strings.Repeat("../", strings.Count(name, "/"))
+	return review.Location{Project: up, Corpus: r.folder, Detached: r.detached}
 }
 
 func (r *renderer) agentsMD() {
@@ -121,13 +148,16 @@ func (r *renderer) agentsMD() {
 //go:embed skill.tmpl
 var skillTemplate string
 
-// skill adds a review skill with an index, and the files that it refers to. The text of the rules stays out of
-// the skill, because [disableDirectives] would have to change their code.
+// skill adds a review skill with an index and pointers, and the files that it refers to. The text of the rules
+// stays out of the skill, because [disableDirectives] would have to change their code.
 func (r *renderer) skill(name string) {
-	data := struct{ Index, Folder, Example, Answer string }{
-		Index:  r.rules.Index(),
+	data := struct{ Index, Documents, Folder, Example, Answer string }{
+		Index:  strings.TrimSpace(r.rules.Index()),
 		Folder: path.Dir(sharedLayout.glob),
 		Answer: review.AnswerExample,
+	}
+	if len(r.adopted) > 0 {
+		data.Documents = review.ReadDocuments + "\n" + strings.TrimSpace(r.pointers(name, r.adopted))
 	}
 	r.domains(sharedLayout)
 	if !r.rules.IsShort() {
@@ -167,7 +197,12 @@ func (r *renderer) examplePicks() string {
 	return strings.Join(names, "|")
 }
 
-// copilot adds the files for Copilot. It loads those of a domain without paths for every change.
+func (r *renderer) cursor() {
+	r.domains(cursorLayout)
+	r.pointerFiles(cursorLayout)
+}
+
+// copilot adds the files for Copilot. It loads those without paths for every change.
 func (r *renderer) copilot() {
 	r.domains(copilotLayout)
 	always := 0
@@ -176,59 +211,118 @@ func (r *renderer) copilot() {
 			always += len(d.Principles)
 		}
 	}
+	for _, d := range r.adopted {
+		f, fits := r.copyFile(copilotLayout, d)
+		if !fits {
+			f = r.pointerFile(copilotLayout, []adopted{d})
+		} else if len(d.Paths) == 0 {
+			always += len(d.Selected)
+		}
+		r.files = append(r.files, f)
+	}
+	r.warnOfPointers(copilotLayout.tool)
 	if always > maxCopilotRules {
 		r.warn("Copilot loads %d principles for every change, but GitHub advises starting with at most %d; "+
-			"limit their domains to some files with the setting “paths”", always, maxCopilotRules)
+			"limit them to some files with “paths”", always, maxCopilotRules)
 	}
 }
 
-// bugbot puts the rules into one file if they fit. Otherwise, it links to a file per domain, because Bugbot
-// applies its limit to each linked file separately. These files share its limit for a whole review.
+const (
+	bugbotHead = "## Engineering rules\n\n" + instruction
+	// roomForOwnText is the part of Bugbot's limits that stays free, in bytes.
+	roomForOwnText = 5000
+)
+
+// bugbot puts the rules into one file if they fit.
 func (r *renderer) bugbot() {
-	const head = "## Engineering rules\n\n" + instruction + "\n"
-	const roomForOwnText = 5000
-	f := file{path: bugbotFile, body: head + r.rules.AgentText(r.folder), maxSize: maxBugbotSize}
-	if len(f.block()) > maxBugbotSize-roomForOwnText {
-		f.body = head
-		l := bugbotLayout
-		l.maxSize = min(l.maxSize, max((maxBugbotTotal-roomForOwnText)/len(r.rules.Domains), maxCopilotSize))
-		total := 0
-		for _, linked := range r.domains(l) {
-			f.body += fmt.Sprintf("- [%s](../%s)\n", parse.Escape(path.Base(linked.path)), linked.path)
-			total += len(linked.block())
-		}
-		total += len(f.block())
-		if total > maxBugbotTotal {
-			r.warn("the rules have %d bytes, but Bugbot reads only %d per review; use fewer domains",
-				total, maxBugbotTotal)
-		}
+	f := file{path: bugbotFile, body: bugbotHead, maxSize: maxBugbotSize}
+	if len(r.rules.Domains) > 0 {
+		f.body += "\n" + r.rules.AgentText(r.locate(bugbotFile))
+	}
+	room := maxBugbotSize - roomForOwnText - len(f.block())
+	if copies, fit := r.allCopies(bugbotFile, room); fit && room >= 0 {
+		f.body += copies
+	} else {
+		f.body = bugbotHead + "\n" + r.bugbotLinks()
 	}
 	r.files = append(r.files, f)
 }
 
-// domains adds and returns the files of all domains.
+// bugbotLinks adds a file per domain or adopted document, and returns a list of them. Bugbot applies its limit to each
+// linked file separately, but these files share its limit for a whole review.
+func (r *renderer) bugbotLinks() string {
+	var list strings.Builder
+	l := bugbotLayout
+	l.maxSize = min(l.maxSize, max((maxBugbotTotal-roomForOwnText)/max(1, len(r.rules.Domains)), maxCopilotSize))
+	total := len(file{body: bugbotHead}.block())
+	for _, linked := range r.domains(l) {
+		fmt.Fprintf(&list, "- [%s](../%s)\n", parse.Escape(path.Base(linked.path)), linked.path)
+		total += len(linked.block())
+	}
+	// Each document has room for its pointer, so the last ones never lack it.
+	reserved := 0
+	for _, d := range r.adopted {
+		reserved += len(d.Pointer(r.locate(bugbotFile).Link(r.folder + d.Path)))
+	}
+	room := maxBugbotTotal - roomForOwnText - list.Len() - reserved
+	for _, d := range r.adopted {
+		l.maxSize = max(1, min(maxBugbotSize, room-total))
+		if linked, fits := r.copyFile(l, d); fits {
+			linked.maxSize = maxBugbotSize
+			r.files = append(r.files, linked)
+			fmt.Fprintf(&list, "- [%s](../%s)\n", d.Label(r.locate(bugbotFile)), linked.path)
+			total += len(linked.block())
+		} else {
+			list.WriteString(r.pointer(bugbotFile, d))
+		}
+	}
+	r.warnOfPointers(l.tool)
+	total += list.Len()
+	if total > maxBugbotTotal {
+		r.warn("the rules have %d bytes, but Bugbot reads only %d per review; use fewer domains", total, maxBugbotTotal)
+	}
+	return list.String()
+}
+
+// slugOf returns the name of a domain for use in the name of a file.
+func slugOf(d *review.Domain) string {
+	return cmp.Or(parse.Slug(strings.ReplaceAll(d.Key, "/", "-")), "domain")
+}
+
+// uniqueNames has the names that are taken.
+type uniqueNames map[string]bool
+
+// take returns a free name that starts with the wanted one.
+func (taken uniqueNames) take(wanted string) string {
+	name := wanted
+	for n := 2; taken[name]; n++ {
+		name = fmt.Sprintf("%s-%d", wanted, n)
+	}
+	taken[name] = true
+	return name
+}
+
+// domains adds and returns the files of all domains in atelier's own format.
 func (r *renderer) domains(l layout) []file {
 	first := len(r.files)
-	taken := map[string]bool{}
+	names := uniqueNames{}
+	for _, d := range r.adopted {
+		names.take(d.name)
+	}
 	var missing shortfall
 	var start review.Detail
 	if r.rules.IsShort() {
 		start = review.Complete // a few more files are better than half a rule
 	}
 	for _, d := range r.rules.Domains {
-		slug := cmp.Or(parse.Slug(strings.ReplaceAll(d.Key, "/", "-")), "domain")
+		slug := slugOf(d)
 		empty := file{
 			preamble: l.frontMatter(slug, d.Paths),
 			body:     "# Rules for " + d.Label() + "\n\n" + instruction,
 			maxSize:  l.maxSize,
 		}
 		for _, f := range r.fill(empty, l, d, start, &missing) {
-			name := slug
-			for n := 2; taken[name]; n++ {
-				name = fmt.Sprintf("%s-%d", slug, n)
-			}
-			taken[name] = true
-			f.path = strings.Replace(l.glob, "*", name, 1)
+			f.path = l.path(names.take(slug))
 			r.files = append(r.files, f)
 		}
 	}

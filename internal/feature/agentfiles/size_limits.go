@@ -42,13 +42,14 @@ type shortfall struct{ texts, violations int }
 // If it doesn't fit into one file, the principle gets only its title, lead, and source. The room that is left goes
 // to violations, and then to the whole texts.
 func (r *renderer) fill(empty file, l layout, d *review.Domain, first review.Detail, missing *shortfall) []file {
+	at := r.locate(l.glob)
 	start := sizeOf(empty.preamble + empty.block())
 	pages := [][]*part{nil}
 	sizes := []size{start}
 	for _, p := range d.Principles {
-		next := &part{p, first, p.AgentText(first, r.folder)}
+		next := &part{p, first, p.AgentText(first, at)}
 		if alone := start; !alone.replace("", next.text, l) {
-			next = &part{Principle: p, text: p.AgentText(review.Detail{}, r.folder)}
+			next = &part{Principle: p, text: p.AgentText(review.Detail{}, at)}
 		}
 		last := len(pages) - 1
 		if !sizes[last].replace("", next.text, l) {
@@ -68,7 +69,7 @@ func (r *renderer) fill(empty file, l layout, d *review.Domain, first review.Det
 			if detail == p.detail {
 				return
 			}
-			text := p.AgentText(detail, r.folder)
+			text := p.AgentText(detail, at)
 			if sizes[i].replace(p.text, text, l) {
 				p.detail = detail
 				p.text = text

@@ -20,7 +20,6 @@ import (
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/filetree"
-	"atelier/internal/feature/review"
 )
 
 // StateFile contains the [State] of the last sync.
@@ -94,12 +93,12 @@ func Sync(c *corpus.Corpus, project fs.FS, want State) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &renderer{rules: review.NewRuleSet(c).All()}
-	if want.Corpus != "" {
-		r.folder = want.Corpus + "/"
-	}
+	r := newRenderer(c, want)
 	for _, t := range chosen {
 		t.render(r)
+	}
+	if r.err != nil {
+		return nil, r.err
 	}
 	want.Tools = toolNames(chosen)
 	plan := &Plan{State: want, Warnings: r.warnings}
@@ -136,7 +135,7 @@ func otherOwner(c *corpus.Corpus, last, want State) string {
 
 // Texts returns the content of new files for all tools.
 func Texts(c *corpus.Corpus) []string {
-	r := &renderer{rules: review.NewRuleSet(c).All()}
+	r := newRenderer(c, State{})
 	for _, t := range tools {
 		t.render(r)
 	}
@@ -224,7 +223,7 @@ func (p *Plan) addFiles(project fs.FS, wanted []file) error {
 // existingFiles returns the files that an earlier sync may have written, without bodies.
 func existingFiles(project fs.FS) []file {
 	out := []file{{path: agentsFile}, {path: agentsSkill}, {path: claudeSkill}, {path: bugbotFile}}
-	for _, l := range []layout{sharedLayout, bugbotLayout, copilotLayout, cursorLayout} {
+	for _, l := range []layout{sharedLayout, detachedLayout, bugbotLayout, copilotLayout, cursorLayout} {
 		folder, err := filetree.ResolveLinks(project, path.Dir(l.glob))
 		if err != nil {
 			continue

@@ -9,12 +9,18 @@ import (
 	"atelier/internal/parse"
 )
 
-// IsShort reports whether an agent should read all rules instead of choosing from an index.
+// InFormat returns the part of the checklist that has atelier's own format. For the rest, see [Domain.Sources].
+func (l *Checklist) InFormat() *Checklist {
+	return &Checklist{Domains: xslices.Filter(l.Domains, func(d *Domain) bool { return !d.Selected() })}
+}
+
+// IsShort reports whether an agent should read all rules instead of choosing from an index. Adopted rules don't
+// count, because they have no index.
 func (l *Checklist) IsShort() bool {
 	const maxSize = 40_000 // bytes, which are about 10,000 tokens
 	size := 0
-	for _, d := range l.Domains {
-		size += len(d.AgentText(""))
+	for _, d := range l.InFormat().Domains {
+		size += len(d.AgentText(Location{Detached: true}))
 		if size > maxSize {
 			return false
 		}
@@ -35,15 +41,14 @@ type Detail struct {
 // Complete is the detail for agents without a size limit.
 var Complete = Detail{WholeText: true, Violations: true}
 
-// AgentText returns a principle as a section of Markdown, with a blank line before it. The folder is the path to
-// the corpus from where the agent works, as for [FileLinks].
+// AgentText returns a principle as a section of Markdown, with a blank line before it.
 //
 // The heading starts with "Principle", so that a command can tell it from the headings and comments in the text.
-func (p *Principle) AgentText(detail Detail, folder string) string {
+func (p *Principle) AgentText(detail Detail, at Location) string {
 	var m markup
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n## Principle %s: %s\n\n", m.text(p.Citation), m.text(p.Title, p.TitleCode...))
-	source := codeSpan(folder + p.Document.Path)
+	source := codeSpan(at.Corpus + p.Document.Path)
 	text := p.Markdown()
 	if detail.WholeText || p.IsShort() {
 		fmt.Fprintf(&b, "Source: %s\n", source)
@@ -53,6 +58,9 @@ func (p *Principle) AgentText(detail Detail, folder string) string {
 	} else {
 		fmt.Fprintf(&b, "Summary of the rule in %s:\n", source)
 		text = p.Lead.Markdown + "\n\n" + p.Document.WithoutComments(p.Lead.Continuation)
+	}
+	if len(p.links) > 0 {
+		text = at.withLinks(parse.Bytes(p.Document.Path, []byte(text)), p.links)
 	}
 	if strings.TrimSpace(text) != "" {
 		b.WriteString("\n" + contained(strings.TrimRight(text, "\n")) + "\n")
@@ -101,12 +109,14 @@ func (list Mistakes) agentList() string {
 }
 
 // Label returns the name of a domain in Markdown, with its paths if it has any.
-func (d *Domain) Label() string {
-	label := markup{}.text(d.Key)
-	if len(d.Paths) > 0 {
-		label += " (only for " + strings.Join(xslices.Map(d.Paths, codeSpan), ", ") + ")"
+func (d *Domain) Label() string { return markup{}.text(d.Key) + onlyFor(d.Paths) }
+
+// onlyFor returns a remark to put after the name of something with paths, or "".
+func onlyFor(globs []string) string {
+	if len(globs) == 0 {
+		return ""
 	}
-	return label
+	return " (only for " + strings.Join(xslices.Map(globs, codeSpan), ", ") + ")"
 }
 
 // OtherText returns a section with the violations that have no principle, or "".
@@ -122,21 +132,22 @@ func (d *Domain) OtherText() string {
 }
 
 // AgentText returns all of a domain in Markdown, under a heading. See [Principle.AgentText].
-func (d *Domain) AgentText(folder string) string {
-	sections := xslices.Map(d.Principles, func(p *Principle) string { return p.AgentText(Complete, folder) })
+func (d *Domain) AgentText(at Location) string {
+	sections := xslices.Map(d.Principles, func(p *Principle) string { return p.AgentText(Complete, at) })
 	return "# Rules for " + d.Label() + "\n" + strings.Join(sections, "") + d.OtherText()
 }
 
-// AgentText returns all of the checklist in Markdown. See [Principle.AgentText].
-func (l *Checklist) AgentText(folder string) string {
-	return strings.Join(xslices.Map(l.Domains, func(d *Domain) string { return d.AgentText(folder) }), "\n")
+// AgentText returns the [Checklist.InFormat] part in Markdown. See [Principle.AgentText].
+func (l *Checklist) AgentText(at Location) string {
+	return strings.Join(xslices.Map(l.InFormat().Domains, func(d *Domain) string { return d.AgentText(at) }), "\n")
 }
 
 // Index returns a Markdown list with one line per domain, which has the name and the title of each principle.
+// It leaves out adopted rules.
 func (l *Checklist) Index() string {
 	var m markup
 	var b strings.Builder
-	for _, d := range l.Domains {
+	for _, d := range l.InFormat().Domains {
 		titles := xslices.Map(d.Principles, func(p *Principle) string { return m.text(p.Citation + ": " + p.Title) })
 		fmt.Fprintf(&b, "- %s: %s\n", d.Label(), strings.Join(titles, "; "))
 	}
@@ -145,16 +156,16 @@ func (l *Checklist) Index() string {
 
 // Describe returns the text for an agent that asks for some domains, principles, or violations. A violation
 // brings its principles. Without names, it returns the index, or all rules if they are short.
-// The error is an [UnknownError].
+// For adopted rules, it names their documents. The error is an [UnknownError].
 func (s *RuleSet) Describe(names []string) (string, error) {
 	const instruction = "Check the change against each principle, and cite the one that it breaches.\n\n"
 	if len(names) == 0 {
 		all := s.All()
 		if all.IsShort() {
-			return instruction + all.AgentText(""), nil
+			return instruction + all.AgentText(Location{}) + all.pointers(), nil
 		}
 		return "Pick the principles that the change could breach. Request each by the name before its title.\n\n" +
-			all.Index(), nil
+			all.Index() + all.pointers(), nil
 	}
 	chosen := selection{principles: map[*corpus.Principle]bool{}, wholeDomains: map[*corpus.Domain]bool{}}
 	for _, name := range unique(names) {
@@ -176,7 +187,24 @@ func (s *RuleSet) Describe(names []string) (string, error) {
 			}
 		}
 	}
-	return instruction + s.checklist(chosen).AgentText(""), nil
+	chosen.addWholeDocuments()
+	list := s.checklist(chosen)
+	return instruction + list.AgentText(Location{}) + list.pointers(), nil
+}
+
+// addWholeDocuments adds the other rules of each adopted document, so that the agent gets all its exceptions.
+func (chosen selection) addWholeDocuments() {
+	documents := map[*corpus.Document]bool{}
+	for p := range chosen.principles {
+		if p != nil {
+			documents[p.Document] = true
+		}
+	}
+	for d := range documents {
+		for _, p := range d.Selected {
+			chosen.principles[p] = true
+		}
+	}
 }
 
 // addDomain adds the principles and the other violations of a domain to the chosen principles.

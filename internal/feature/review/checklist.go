@@ -78,6 +78,8 @@ type Principle struct {
 	// Paths are the globs of the code that it applies to. Without any, it applies to all source files.
 	Paths []string
 	Mistakes
+
+	links map[string]*corpus.Reference // the local links of its document, unless it is adopted
 }
 
 // Mistakes are the violations under a principle, and the exceptions to that principle or to these violations.
@@ -223,10 +225,15 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 		}
 		section := &Domain{Domain: d, Key: s.Corpus.DomainKey(d), Title: d.Title(), Paths: s.Corpus.Scope(d)}
 		scopeOf := s.Corpus.Scopes(d)
+		var links map[string]*corpus.Reference
+		if !d.Selected() {
+			links = d.First.LocalLinks()
+		}
 		for _, p := range d.Principles {
 			if allows(chosen.principles, p) && (allows(chosen.documents, p.Document) || breached[p]) {
 				box := s.checkbox(p)
 				box.Paths = scopeOf(p)
+				box.links = links
 				section.Principles = append(section.Principles, box)
 			}
 		}

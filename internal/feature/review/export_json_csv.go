@@ -74,7 +74,7 @@ func (e Export) jsonDomain(d *Domain) jsonDomain {
 
 func (e Export) jsonPrinciple(p *Principle) jsonPrinciple {
 	return jsonPrinciple{
-		ID:           principleID(p.Principle),
+		ID:           PrincipleID(p.Principle),
 		Heading:      p.Caption,
 		Introduction: p.Introduction.Text,
 		Title:        p.Title,
@@ -100,8 +100,8 @@ func newJSONViolation(v *Violation) jsonViolation {
 		ID:          v.ID,
 		Text:        v.Text,
 		AntiPattern: v.AntiPattern,
-		Principles:  xslices.Map(v.Principles, principleID),
-		Secondary:   xslices.Map(v.Secondary, principleID),
+		Principles:  xslices.Map(v.Principles, PrincipleID),
+		Secondary:   xslices.Map(v.Secondary, PrincipleID),
 		Standards:   v.Standards(),
 		Sources:     xslices.Map(v.Rows, (*Row).source),
 	}
@@ -117,7 +117,7 @@ func (e Export) writeCSV(w io.Writer) error {
 			// Each violation repeats these cells, so their length is limited.
 			title := plaintext.Shorten(p.Title, 300)
 			lead := plaintext.Shorten(p.Lead.Text, 1000)
-			start := []string{d.Key, principleID(p.Principle), title, lead, e.Link(p.Principle)}
+			start := []string{d.Key, PrincipleID(p.Principle), title, lead, e.Link(p.Principle)}
 			if len(p.Violations) == 0 {
 				source := principleSource(p.Principle)
 				rows = append(rows, append(start, "", "", source, p.exceptionCell(nil), p.Context()))

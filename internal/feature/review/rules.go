@@ -42,7 +42,7 @@ func reviewException(p *check.Pass) {
 func describeUnknown(c *corpus.Corpus, name string, err error) string {
 	message := Suggest(err).Error()
 	if closest := c.ClosestSelected(name); closest != nil && message == err.Error() {
-		message += fmt.Sprintf("; the closest is %q", principleID(closest))
+		message += fmt.Sprintf("; the closest is %q", PrincipleID(closest))
 	}
 	return message
 }

@@ -10,6 +10,7 @@ import (
 	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
+	"atelier/internal/parse"
 )
 
 // A RuleSet is what a change is reviewed against: the principles of a corpus, their violations, and the
@@ -22,7 +23,7 @@ type RuleSet struct {
 	Exceptions []*Exception
 
 	byID       map[string][]*Violation      // by the id of each row
-	principles map[string]*corpus.Principle // by [principleID]
+	principles map[string]*corpus.Principle // by [PrincipleID]
 	nameCount  map[string]int               // of principles, by lowercase name
 }
 
@@ -73,7 +74,7 @@ func NewRuleSet(c *corpus.Corpus) *RuleSet {
 	}
 	for _, d := range slices.Backward(c.Domains) { // the first principle with an id wins
 		for _, p := range slices.Backward(d.Principles) {
-			s.principles[principleID(p)] = p
+			s.principles[PrincipleID(p)] = p
 			s.nameCount[strings.ToLower(p.Name())]++
 		}
 	}
@@ -114,7 +115,7 @@ func (s *RuleSet) find(name string) Target {
 		}
 	}
 	if p := s.findPrinciple(name); p != nil {
-		return Target{ID: principleID(p), Principle: p}
+		return Target{ID: PrincipleID(p), Principle: p}
 	}
 	return Target{}
 }
@@ -130,19 +131,39 @@ func (s *RuleSet) findPrinciple(name string) *corpus.Principle {
 	if p := s.Corpus.PrincipleNamed(now); p != nil && p.ID() == now.ID {
 		return p
 	}
+	d, title := s.AdoptedText(name)
+	if d == nil {
+		return nil
+	}
+	slug := parse.Slug(title)
+	hasTitle := func(p *corpus.Principle) bool { return parse.Slug(p.Title) == slug }
+	if i := slices.IndexFunc(d.Principles, hasTitle); i >= 0 {
+		return d.Principles[i]
+	}
 	return nil
+}
+
+// AdoptedText splits "style: Wrap long lines", with which an agent cites a text that has no id. The domain is nil
+// unless the name starts with one of adopted rules.
+func (s *RuleSet) AdoptedText(name string) (d *corpus.Domain, text string) {
+	domain, text, found := strings.Cut(name, ": ")
+	d = s.Corpus.DomainByName(domain)
+	if !found || !d.Selected() {
+		return nil, ""
+	}
+	return d, text
 }
 
 func (s *RuleSet) principleIDs() []string {
 	var ids []string
 	for _, d := range s.Corpus.Domains {
-		ids = append(ids, xslices.Map(d.Principles, principleID)...)
+		ids = append(ids, xslices.Map(d.Principles, PrincipleID)...)
 	}
 	return ids
 }
 
-// principleID returns the id of a principle for programs and settings: "messaging/P6".
-func principleID(p *corpus.Principle) string { return p.Domain.Name + "/" + p.ID() }
+// PrincipleID returns the id of a principle for programs and settings: "messaging/P6".
+func PrincipleID(p *corpus.Principle) string { return p.Domain.Name + "/" + p.ID() }
 
 // Excepts reports whether a file may breach a target. A violation is excepted by its id, or if all its primary
 // principles are.

@@ -17,6 +17,7 @@ import (
 	"atelier/internal/check"
 	"atelier/internal/check/report"
 	"atelier/internal/feature/review"
+	"atelier/internal/parse"
 )
 
 // An Answer is what a coding agent says about a violation or a principle.
@@ -93,15 +94,20 @@ func Findings(rules *review.RuleSet, name string, answers []Answer) (found *repo
 	found = &report.Findings{Corpus: rules.Corpus}
 	for n, answer := range answers {
 		target, err := rules.Resolve(answer.Item)
-		if err != nil {
+		var rule *check.Rule
+		if err == nil {
+			rule = ruleFor(target)
+		} else if d, text := rules.AdoptedText(answer.Item); d != nil { // agents also read the text between the rules
+			rule = &check.Rule{Name: d.Name + "/" + parse.Slug(text), Severity: diag.Warning, Page: text}
+			rule.Summary = "Breach of " + answer.Item
+		} else {
 			return nil, 0, err
 		}
-		rule := ruleFor(target)
 		switch finding, err := answer.finding(rule, blank); {
 		case err != nil:
 			return nil, 0, fmt.Errorf("answer %d of %s: %w", n+1, name, err)
 		case finding == nil:
-		case rules.Excepts(target, finding.File.Path):
+		case target.ID != "" && rules.Excepts(target, finding.File.Path):
 			excepted++
 		default:
 			found.Diagnostics = append(found.Diagnostics, finding)
