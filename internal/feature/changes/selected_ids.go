@@ -21,9 +21,12 @@ func matchSelected(before, after *corpus.Corpus) *match[corpus.Principle] {
 		}
 	}
 	m := newMatch(staying, selectedRules(after)).
+		by(func(p *corpus.Principle) string { return qualifiedID(p) + " " + p.Caption() + " " + text(p) }).
+		by(func(p *corpus.Principle) string { return p.Document.Path + " " + p.Caption() + " " + text(p) }).
 		by(func(p *corpus.Principle) string { return qualifiedID(p) + " " + text(p) }).
 		by(text).
 		by(func(p *corpus.Principle) string { return qualifiedID(p) + " " + p.Title }).
+		by(func(p *corpus.Principle) string { return p.Document.Path + " " + p.Caption() + " " + p.Title }).
 		byWords(text, alike, func(old, now *corpus.Principle, similar float64) float64 {
 			if qualifiedID(old) == qualifiedID(now) {
 				return similar + sameIDBonus

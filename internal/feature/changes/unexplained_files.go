@@ -40,22 +40,28 @@ func fileChange(before, after string) *Change {
 	}
 }
 
-// compareRemainingText reports the documents that also differ outside the lines of the changes so far. So a
-// reworded violation can't hide that the advice above it was reversed.
-func (c *comparison) compareRemainingText() {
-	explainedBefore := map[string][]source.Span{}
-	explainedAfter := map[string][]source.Span{}
+// explained returns the spans that the changes so far account for in each revision, by path.
+func (c *comparison) explained() (before, after map[string][]source.Span) {
+	before = map[string][]source.Span{}
+	after = map[string][]source.Span{}
 	for _, change := range c.Changes {
 		if change.Kind == Reference {
 			continue // the words around it may have changed too
 		}
 		if s := change.Before; s != nil {
-			explainedBefore[s.Path] = append(explainedBefore[s.Path], s.explained)
+			before[s.Path] = append(before[s.Path], s.explained)
 		}
 		if s := change.After; s != nil {
-			explainedAfter[s.Path] = append(explainedAfter[s.Path], s.explained)
+			after[s.Path] = append(after[s.Path], s.explained)
 		}
 	}
+	return before, after
+}
+
+// compareRemainingText reports the documents that also differ outside the lines of the changes so far. So a
+// reworded violation can't hide that the advice above it was reversed.
+func (c *comparison) compareRemainingText() {
+	explainedBefore, explainedAfter := c.explained()
 	for old, now := range c.documents.now {
 		if old.File.Text == now.File.Text {
 			continue
