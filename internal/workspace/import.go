@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"atelier/internal/base/config"
+	"atelier/internal/base/diag"
 	"atelier/internal/base/git"
 	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
@@ -40,6 +41,8 @@ type ImportPlan struct {
 	Changes []source.Change
 	// Before is nil if the root had no documents.
 	Before, After *corpus.Corpus
+	// Blocked says which exceptions must be edited before the plan can be applied, or is nil.
+	Blocked error
 }
 
 // ImportableDomains returns the domains of the source, and the names of those that are imported from it.
@@ -107,7 +110,35 @@ func (w *Workspace) PlanImport(ctx context.Context, o ImportOptions) (*ImportPla
 	if err != nil && !errors.Is(err, corpus.ErrNoDocuments) {
 		return nil, err
 	}
+	if settings := w.moveExceptions(plan, after.corpus); settings != nil {
+		plan.Changes = source.MergeChanges(append(plan.Changes, *settings)...)
+		after, err = w.load(ctx, files.with(plan.Changes), inputFile{content: settings.New}, baselineFile)
+		if err != nil {
+			return nil, err
+		}
+	}
 	return plan, plan.addLocalChanges(ctx, after)
+}
+
+// moveExceptions returns the change to the settings that keeps each exception with its rule, or nil. If an exception
+// can't follow its rule, it blocks the plan.
+func (w *Workspace) moveExceptions(plan *ImportPlan, after *corpus.Corpus) *source.Change {
+	moves, err := importer.FollowExceptions(plan.Before, after)
+	problems := []error{err}
+	var edits []diag.Edit
+	for _, move := range moves {
+		if edit, ok := move.Edit(); ok && w.options.ConfigFile == "" {
+			edits = append(edits, edit)
+		} else {
+			problems = append(problems, move)
+		}
+	}
+	plan.Blocked = errors.Join(problems...)
+	if len(edits) == 0 {
+		return nil
+	}
+	content, _ := diag.Apply(edits[0].File, edits)
+	return &source.Change{Path: config.FileName, Old: edits[0].File.Content(), New: content}
 }
 
 // addLocalChanges updates citations, generated blocks, and agent files in a snapshot with the new copy.
@@ -197,6 +228,9 @@ func verifyImport(c *corpus.Corpus) error {
 // completes an import that was killed: local files come first, while the copy still has the old titles,
 // and the lock file comes last.
 func (w *Workspace) ApplyImport(ctx context.Context, plan *ImportPlan) error {
+	if plan.Blocked != nil {
+		return plan.Blocked
+	}
 	var local, copied, lock []source.Change
 	for _, c := range plan.Changes {
 		switch {

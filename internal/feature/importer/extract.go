@@ -105,6 +105,10 @@ func Extract(from Source, names []string) (*Copy, error) {
 	if err := e.copyAssets(); err != nil {
 		return nil, err
 	}
+	e.pages = routes.Assign(c)
+	if err := e.cleanDocuments(); err != nil {
+		return nil, err
+	}
 	e.recordOmitted()
 	e.Lock.Revision = lockfile.Hash(fmt.Append(nil, e.Lock.Files))
 	if err := cmp.Or(e.Lock.Validate(), rejectAgentInstructions(e.Lock)); err != nil {
@@ -130,7 +134,8 @@ type extractor struct {
 	chosen map[*corpus.Domain]bool
 	cited  map[*corpus.Entry]bool // by the copied documents
 	assets []string
-	size   int64 // of the files so far, in bytes
+	pages  *routes.Table // of the source's site
+	size   int64         // of the files so far, in bytes
 }
 
 // add copies a file, and returns its path in the lock. A file that the source has imported gets
@@ -140,11 +145,15 @@ func (e *extractor) add(original, content string) string {
 	for e.Lock.Files[name] != "" {
 		name = path.Join(path.Dir(name), "upstream-"+path.Base(name))
 	}
-	e.Files[lockfile.LocalPath(name)] = []byte(content)
-	e.Lock.Files[name] = lockfile.Hash([]byte(content))
+	e.setContent(name, content)
 	e.copied[original] = name
 	e.size += int64(len(content))
 	return name
+}
+
+func (e *extractor) setContent(name, content string) {
+	e.Files[lockfile.LocalPath(name)] = []byte(content)
+	e.Lock.Files[name] = lockfile.Hash([]byte(content))
 }
 
 // addDocument is like add, and notes what the document depends on.
@@ -274,7 +283,7 @@ func (e *extractor) copyAssets() error {
 // recordOmitted lists the names that weren't copied, with their pages in the site of the source.
 func (e *extractor) recordOmitted() {
 	c := e.Corpus
-	pages := routes.Assign(e.Corpus)
+	pages := e.pages
 	omit := func(name, page string) { e.Lock.Omitted[strings.TrimSuffix(lockfile.SourcePath(name), ".md")] = page }
 	if c.Import != nil {
 		e.Lock.OmittedDomains = append(e.Lock.OmittedDomains, c.Import.OmittedDomains...)

@@ -16,26 +16,28 @@ import (
 	"atelier/internal/feature/review"
 )
 
-// Describe returns what an update changed, as text for a terminal. It lists the exceptions whose rules changed, the
-// citations that lost their target, the changes in meaning, and the other changed files. Both corpora must have the
-// same settings. If before is nil or has no import, the result is empty.
+// Describe returns what an import changed, as text for a terminal. It lists the exceptions whose rules changed, the
+// citations that lost their target, the new text that pages don't show, the changes in meaning, and the other changed
+// files. Both corpora must have the same exceptions, apart from their items. before may be nil, or have no import.
 func Describe(before, after *corpus.Corpus, color term.Color) string {
-	if before == nil || before.Import == nil {
-		return ""
-	}
 	section := func(title string, lines []string) string {
 		if len(lines) == 0 {
 			return ""
 		}
 		return color.Paint("1", title) + "\n  " + strings.Join(xslices.Map(lines, plaintext.SafeLine), "\n  ") + "\n"
 	}
-	var diff strings.Builder
-	_ = compareImports(before, after).Write(&diff, "text", "", "", color) // a strings.Builder never fails
-	parts := []string{
-		section("Exceptions to review", changedExceptions(before, after)),
-		section("Citations to remove", retiredCitations(after)),
-		section("Paths", changedScopes(before, after)),
-		diff.String(),
+	unseen := section("Text that agents read, but pages may not show", newUnseenTexts(before, after))
+	parts := []string{section("Exceptions to review", importedExceptions(after)), unseen}
+	if before != nil && before.Import != nil {
+		var diff strings.Builder
+		_ = compareImports(before, after).Write(&diff, "text", "", "", color) // a strings.Builder never fails
+		parts = []string{
+			section("Exceptions to review", changedExceptions(before, after)),
+			section("Citations to remove", retiredCitations(after)),
+			section("Paths", changedScopes(before, after)),
+			unseen,
+			diff.String(),
+		}
 	}
 	return strings.Join(xslices.Filter(parts, func(part string) bool { return part != "" }), "\n")
 }
@@ -106,6 +108,17 @@ func changedScopes(before, after *corpus.Corpus) (lines []string) {
 	return lines
 }
 
+// importedExceptions says which imported principle each exception covers. Without an earlier copy, only a person can
+// tell whether that is the intended one.
+func importedExceptions(c *corpus.Corpus) (lines []string) {
+	for _, e := range review.NewRuleSet(c).Exceptions {
+		if p := e.Target.Principle; p != nil && p.Document.Imported() {
+			lines = append(lines, fmt.Sprintf("%s covers “%s” (%s)", e.Item, p.Title, placeOf(e)))
+		}
+	}
+	return lines
+}
+
 // changedExceptions has a line for each exception whose item or principle changed.
 func changedExceptions(before, after *corpus.Corpus) (lines []string) {
 	old := review.NewRuleSet(before).Exceptions
@@ -119,10 +132,13 @@ func changedExceptions(before, after *corpus.Corpus) (lines []string) {
 			what = "no longer exists"
 		case e.Target.ID != was.ID:
 			what = "is now " + e.Target.ID
+			if !slices.Equal(wording(before, was), wording(after, e.Target)) {
+				what += ", and has changed"
+			}
 		case slices.Equal(wording(before, was), wording(after, e.Target)):
 			continue
 		}
-		lines = append(lines, fmt.Sprintf("%s %s (%s:%d)", e.Item, what, e.File.Path, e.File.Line(e.Span.Start)))
+		lines = append(lines, fmt.Sprintf("%s %s (%s)", old[i].Item, what, placeOf(e)))
 	}
 	return lines
 }

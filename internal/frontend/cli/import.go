@@ -34,7 +34,8 @@ both. The copy is pinned and read-only, and all commands read it together with
 your documents. Without arguments, the command lists the domains of the source.
 
 The source is the corpus that comes with atelier, or a folder that you name with
---from. An update shows what changed in meaning.`,
+--from. The copy has no comments or other hidden text. An update shows what
+changed in meaning, and keeps each exception with its rule.`,
 		Example: `  atelier import                    # list the domains
   atelier import api security`,
 		Annotations: map[string]string{exitOne: "--check found an outdated copy"},
@@ -68,6 +69,9 @@ func (o *importOptions) run(ctx context.Context, args []string) error {
 	case len(plan.Changes) == 0:
 		o.note("the imported principles are up to date")
 		return nil
+	case plan.Blocked != nil && !o.check:
+		preview := o.print(importer.Describe(plan.Before, plan.After, o.useColor()))
+		return cmp.Or(preview, fmt.Errorf("nothing was written: %w", plan.Blocked))
 	case o.dryRun && !o.check:
 		return o.printDiff(w.PrefixFrom(""), plan.Changes...)
 	case !o.check:
