@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
@@ -61,6 +62,19 @@ func (d *Document) Status() parse.Status {
 		return parse.Status{Text: "Draft", Stage: "draft"}
 	}
 	return status
+}
+
+// LeavesOut reports whether a path has no rules because its document isn't in force, here or in the source of the
+// import.
+func (c *Corpus) LeavesOut(name string) bool {
+	if d := c.Document(name); d != nil {
+		return len(d.LeftOut) > 0
+	}
+	if c.Import == nil || !lockfile.Contains(name) {
+		return false
+	}
+	_, isWithdrawn := slices.BinarySearch(c.Import.Withdrawn, lockfile.SourcePath(name))
+	return isWithdrawn
 }
 
 // Hiding connects the documents again for a site. hidden returns [Draft] or [Unlisted] for the documents to hide, and

@@ -19,6 +19,11 @@ type Status struct {
 // InForce reports whether the rules of a document with this status apply. An unknown status doesn't suspend them.
 func (s Status) InForce() bool { return s.Stage == "" || s.Stage == "accepted" }
 
+// IsWithdrawn reports whether a document is rejected, deprecated, or superseded.
+func (s Status) IsWithdrawn() bool {
+	return slices.Index(stages, s.Stage) > slices.Index(stages, "accepted")
+}
+
 // stages are in the order in which a document passes them.
 var stages = []string{"draft", "proposed", "accepted", "rejected", "deprecated", "superseded"}
 

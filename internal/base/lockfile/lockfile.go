@@ -57,6 +57,9 @@ type Lock struct {
 	NotCitations []string `json:"notCitations,omitempty"`
 	// Files has the [Hash] of each file.
 	Files map[string]string `json:"files"`
+	// Withdrawn has the sorted paths of the source's rejected, deprecated, and superseded documents that are next to
+	// copied ones. With it, an update can tell such a document from a renamed one.
+	Withdrawn []string `json:"withdrawn,omitempty"`
 	// OmittedDomains are the other domains of the source, without their documents.
 	OmittedDomains []Domain `json:"omittedDomains,omitempty"`
 	// Omitted maps the paths, principles, and anti-patterns that weren't copied to their pages below

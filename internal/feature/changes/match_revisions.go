@@ -77,7 +77,7 @@ func matchDocuments(before, after *corpus.Corpus) *match[corpus.Document] {
 	text := func(d *corpus.Document) string { return d.File.Text }
 	return m.byWords(text, alike, func(old, now *corpus.Document, similar float64) float64 {
 		switch {
-		case old.Kind != now.Kind:
+		case old.Kind != now.Kind, after.LeavesOut(old.Path):
 			return 0
 		case old.Title != "" && old.Title == now.Title:
 			return 1 + similar

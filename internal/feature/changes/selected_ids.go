@@ -14,7 +14,7 @@ func matchSelected(before, after *corpus.Corpus) *match[corpus.Principle] {
 	text := func(p *corpus.Principle) string { return p.Title + " " + p.Document.StatementText(p.Definition) }
 	var staying, suspended []*corpus.Principle
 	for _, p := range selectedRules(before) {
-		if d := after.Document(p.Document.Path); d != nil && len(d.LeftOut) > 0 {
+		if after.LeavesOut(p.Document.Path) {
 			suspended = append(suspended, p) // however much its successor resembles it
 		} else {
 			staying = append(staying, p)

@@ -110,6 +110,7 @@ func Extract(from Source, names []string) (*Copy, error) {
 		return nil, err
 	}
 	e.recordOmitted()
+	e.recordWithdrawn()
 	e.Lock.Revision = lockfile.Hash(fmt.Append(nil, e.Lock.Files))
 	if err := cmp.Or(e.Lock.Validate(), rejectAgentInstructions(e.Lock)); err != nil {
 		return nil, fmt.Errorf("the source can't be imported: %w", err)
@@ -170,6 +171,19 @@ func (e *extractor) addDocument(d *corpus.Document) string {
 		}
 	}
 	return e.add(d.Path, d.File.Text)
+}
+
+// recordWithdrawn sets [lockfile.Lock.Withdrawn].
+func (e *extractor) recordWithdrawn() {
+	folders := map[string]bool{}
+	for name := range e.copied {
+		folders[path.Dir(name)] = true
+	}
+	for _, d := range e.Corpus.Documents {
+		if len(d.LeftOut) > 0 && folders[path.Dir(d.Path)] && d.Status().IsWithdrawn() {
+			e.Lock.Withdrawn = append(e.Lock.Withdrawn, d.Path)
+		}
+	}
 }
 
 func (e *extractor) copyDomains() {
