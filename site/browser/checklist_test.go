@@ -207,7 +207,7 @@ func TestChecklistKeepsWhatIntroducesARule(t *testing.T) {
 	b.filter("fog")
 	const shown = `document.querySelector(".checks").innerText.replace(/\s+/g, " ")`
 	b.await(shown + `.includes("Pitfalls to Avoid Never do this: Sailing in fog") && !` + shown + `.includes("Habits")`)
-	const want = "Pitfalls to Avoid › Never do this: **Sailing in fog"
+	const want = "Pitfalls to Avoid › Never do this: **Sailing in fog** ([port]("
 	for _, button := range []string{".check [data-copy]", ".copy-findings"} {
 		if got := b.copied(`document.querySelector("` + button + `")`); !strings.Contains(got, want) {
 			t.Errorf("%s copied %q, which lacks %q", button, got, want)

@@ -43,7 +43,7 @@ type checkGroup struct {
 
 // A check is a principle with its violations. Without a citation, it has the violations that breach no principle.
 type check struct {
-	Citation, URL             string
+	Citation, Label, URL      string
 	Source                    checkSource
 	Title, Lead, Continuation template.HTML
 	Waivers                   []review.Waiver
@@ -133,6 +133,7 @@ func (s *builder) principleCheck(v *reviewPage, p *review.Principle) check {
 	out := s.newCheck(v, textWithCode(p.Title, p.TitleCode), p.Mistakes)
 	out.Citation = p.Citation
 	out.URL = s.PrincipleLink(v.url, p.Principle)
+	out.Label = p.Label()
 	out.Source = s.checkSource(d, p.TitleSpan.Start)
 	out.Lead = textWithCode(p.Lead.Text, p.Lead.Code)
 	if p.Lead.Continuation.Len() > 0 {

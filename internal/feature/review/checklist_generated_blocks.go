@@ -56,7 +56,7 @@ func Render(c *corpus.Corpus, name, path string) (text string, ok bool) {
 		for _, g := range d.Groups() {
 			b.WriteString("\n" + m.groupStart(g, "###"))
 			for _, p := range g.Principles {
-				label := p.label()
+				label := p.Label()
 				if name == AgentChecklist {
 					label = p.Citation
 				}

@@ -34,9 +34,9 @@ func (m markup) summary(p *Principle, link string) string {
 
 func (m markup) link(text, url string) string { return "[" + m.text(text) + "](" + url + ")" }
 
-// label returns the name of a principle for people. An id that nobody wrote mostly repeats the title, so the
+// Label returns the name of a principle for people. An id that nobody wrote mostly repeats the title, so the
 // name of the domain takes its place.
-func (p *Principle) label() string {
+func (p *Principle) Label() string {
 	if p.Domain.Selected() && !p.HasWrittenID {
 		return p.Domain.Short
 	}
@@ -183,9 +183,9 @@ func (w *terminalWriter) domain(d *Domain) {
 
 // reference returns a reference link to a principle, and its definition.
 func (w *terminalWriter) reference(p *Principle) (link, definition string) {
-	link = "[" + w.text(p.label()) + "]"
+	link = "[" + w.text(p.Label()) + "]"
 	key := link
-	if p.label() != p.Citation {
+	if p.Label() != p.Citation {
 		w.numbered++
 		key = fmt.Sprintf("[%d]", w.numbered)
 		link += key

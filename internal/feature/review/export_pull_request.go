@@ -129,7 +129,7 @@ func (w *pullRequestWriter) principle(p Principle) {
 	}
 	w.room.leads--
 	w.room.principles--
-	w.WriteString(task + w.summary(&p, w.link(p.label(), w.links(p.Principle))) + "\n")
+	w.WriteString(task + w.summary(&p, w.link(p.Label(), w.links(p.Principle))) + "\n")
 	for _, line := range w.continuation(&p) {
 		w.WriteString("  " + line + "\n")
 	}

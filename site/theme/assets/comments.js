@@ -74,7 +74,8 @@ const comments = (() => {
     if (!check.dataset.id) return `${title} in ${markdown($("h2", check.closest(".checks")))}`;
     const introductions = context(check).map(markdown);
     const start = introductions.map((text) => (text.endsWith(":") ? `${text} ` : `${text} › `)).join("");
-    const name = `${start}${title} ${citation(check, escape(check.dataset.id))}`;
+    const label = markdown($("a.source", check));
+    const name = `${start}${title} ${citation(check, label)}`;
     const lead = all(":scope > :is(.check-lead, .text)", check).map((part) => markdown(part).trim());
     return lead.length ? `${name}: ${lead.join("\n")}` : name;
   }
