@@ -176,7 +176,7 @@ func TestChecklistOffersTheLastReview(t *testing.T) {
 	b.click(`[data-id="pier P1"] [value=breached]`)
 	b.activate(note, "Frayed.")
 	b.visit("index.html")
-	b.visit(checklistPage + "?domain=pier")
+	b.visit(checklistPage)
 	expect("1 of 1 marked, 1 finding", "Frayed.", "This review has 1 mark from")
 
 	eval[bool](b, `sessionStorage.clear(), true`) // as in a new tab

@@ -247,12 +247,13 @@
   const storageKey = `atelier-review ${location.pathname}`;
   let offered = null;
 
-  // read returns a review as { time, entries }, or null.
+  // read returns a review as { time, domains, entries }, or null.
   function read(storage) {
     try {
       const review = JSON.parse(window[storage].getItem(storageKey));
       const known = new Set(checks.map((check) => check.key));
-      return { time: review.time, entries: review.entries.filter((entry) => known.has(entry.key)) };
+      const entries = review.entries.filter((entry) => known.has(entry.key));
+      return { time: review.time, domains: [...review.domains], entries };
     } catch {
       return null; // nothing is stored, or the browser forbids it
     }
@@ -269,7 +270,7 @@
   function currentReview() {
     const changed = checks.filter((check) => isTouched(check) || check.unfolded);
     const entries = changed.map(({ key, mark, note, found, unfolded }) => ({ key, mark, note, found, unfolded }));
-    return { time: Date.now(), entries };
+    return { time: Date.now(), domains: chosenDomains(), entries };
   }
 
   function save() {
@@ -305,9 +306,8 @@
 
   function restore() {
     apply(offered);
-    const restored = checks.filter(isTouched).map((check) => check.section.domain);
-    pick([...chosenDomains(), ...restored]);
-    if (picker) picker.open = false;
+    pick([...chosenDomains(), ...offered.domains]);
+    if (picker) picker.open = !chosenDomains().length;
     choose();
     save();
     tell("Restored", offered, "reset");
@@ -404,14 +404,15 @@
   if (checks.some(isTouched)) tell("This review has", ownReview, "reset");
   else if (offered) tell("Your last review has", offered, "restore");
 
-  function showURL() {
-    const asked = new URLSearchParams(location.search).getAll("domain");
-    const target = sections.find((section) => location.hash === `#${section.element.id}`);
-    pick([...asked, target?.domain]);
-    if (picker) picker.open = !chosenDomains().length;
-    filter();
-  }
-  showURL();
+  const asked = new URLSearchParams(location.search).getAll("domain");
+  const target = sections.find((section) => location.hash === `#${section.element.id}`);
+  if (target) asked.push(target.domain);
+  // The link in the top bar names no domains, so it returns to a review that has begun.
+  const isResumed = !asked.length && checks.some(isTouched);
+  pick(isResumed ? ownReview.domains : asked);
+  if (picker) picker.open = !chosenDomains().length;
+  if (isResumed) choose();
+  else filter();
   addEventListener("pageshow", (event) => {
     if (!event.persisted) filter(); // the browser may have filled in the fields
   });
