@@ -7,12 +7,6 @@ import (
 	"atelier/internal/parse"
 )
 
-// IsPhase reports whether a text names a phase, "v0.4 P2", and not a milestone alone.
-func IsPhase(name string) bool {
-	_, ok := ParseSince(name)
-	return ok && strings.Contains(name, " ")
-}
-
 // phaseName returns the full name of a phase. It uses the milestone next to the mention, or else the
 // document's.
 func (d *Document) phaseName(m *parse.Mention) string {
