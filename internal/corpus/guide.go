@@ -3,9 +3,9 @@ package corpus
 import (
 	"path"
 	"slices"
-	"strings"
 
 	"atelier/internal/base/config"
+	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus/filetree"
 	"atelier/internal/parse"
@@ -19,10 +19,10 @@ func (c *Corpus) Guides() []*Document {
 // CollectionOf returns the folder of a guide's collection, such as "languages".
 func (c *Corpus) CollectionOf(guide *Document) string { return c.collectionOf(guide.Path) }
 
-// isGuide reports whether a document outside of domains is a guide. The README of a whole collection isn't one.
+// isGuide reports whether a document outside of domains is a guide. The index of a whole collection isn't one.
 func (c *Corpus) isGuide(d *Document) bool {
 	folder := c.collectionFolder(d.Path)
-	isIndex := path.Dir(d.Path) == folder && strings.EqualFold(path.Base(d.Path), "README.md")
+	isIndex := path.Dir(d.Path) == folder && source.IndexName(d.Path) != ""
 	return folder != "" && !isIndex && c.UsesFormat() && !c.hasSelector(d.Path)
 }
 
