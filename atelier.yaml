@@ -24,6 +24,7 @@ site:
     - Start:
         - docs/install.md
         - docs/tutorial.md
+        - docs/existing-corpus.md
         - docs/concepts.md
     - Guides:
         - docs/check.md
