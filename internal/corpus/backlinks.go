@@ -51,7 +51,7 @@ func (c *Corpus) index() *reverseIndex {
 			}
 		}
 	}
-	for _, d := range c.Guides() {
+	for _, d := range c.OtherViolationSources() {
 		index.addStatements(d)
 	}
 	return index

@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -117,4 +118,21 @@ func coreRank(d *Document) []int {
 		}
 	}
 	return append(rank, len(d.Cores))
+}
+
+// CoreDomain returns a domain without principles that stands for the core document, or nil. It isn't in Domains.
+// Checklists use it for the mistakes outside of domains that breach only core principles.
+func (c *Corpus) CoreDomain() *Domain {
+	if c.Core == nil {
+		return nil
+	}
+	return c.Core.asDomain
+}
+
+func (c *Corpus) newCoreDomain() *Domain {
+	d := &Domain{Name: "core", Short: "core", Path: cmp.Or(c.CoreFolder(), "core"), First: c.Core}
+	if len(c.Domains) > 0 {
+		d.Collection = c.Domains[0].Collection
+	}
+	return d
 }

@@ -71,22 +71,23 @@ type Corpus struct {
 
 // A nameIndex finds the definitions of a corpus. [mergedNames] says for each field how an import changes it.
 type nameIndex struct {
-	domainName map[string]*Domain
-	domainPath map[string]*Domain
-	named      map[string]string    // name -> folder, for domains that are only referenced
-	sameName   map[string][]*Domain // by name, and by the last part of the name
-	called     domainNames
-	selected   selectedIndex
-	antiByID   map[string]*AntiPattern
-	antiByName map[string]string // anti-pattern ids by the part after the domain
-	byPrefix   map[string][]*Entry
-	idByName   map[string]*Entry
-	paddedID   map[string]int // the length of ids with leading zeros, by prefix
-	prefixes   map[string]RegisterKind
-	defining   map[*parse.Mention]*Entry
-	former     formerIndex
-	roots      []string        // folders that start a path reference
-	folders    map[string]bool // folders that start a path reference only if it resolves
+	domainName   map[string]*Domain
+	domainPath   map[string]*Domain
+	named        map[string]string    // name -> folder, for domains that are only referenced
+	sameName     map[string][]*Domain // by name, and by the last part of the name
+	called       domainNames
+	selected     selectedIndex
+	antiByID     map[string]*AntiPattern
+	antiByName   map[string]string // anti-pattern ids by the part after the domain
+	antiPrefixes map[string]bool   // the first words of the ids of anti-patterns
+	byPrefix     map[string][]*Entry
+	idByName     map[string]*Entry
+	paddedID     map[string]int // the length of ids with leading zeros, by prefix
+	prefixes     map[string]RegisterKind
+	defining     map[*parse.Mention]*Entry
+	former       formerIndex
+	roots        []string        // folders that start a path reference
+	folders      map[string]bool // folders that start a path reference only if it resolves
 }
 
 // A fileIndex finds the files of a corpus. The union with an import and the published part share all of it.
@@ -285,7 +286,7 @@ type Entry struct {
 	*parse.Row
 }
 
-// An AntiPattern is one entry of the register of anti-patterns.
+// An AntiPattern is a row of the register of anti-patterns that has an id. Other rows are violations.
 type AntiPattern struct {
 	ID       string
 	Span     source.Span
@@ -295,7 +296,7 @@ type AntiPattern struct {
 	Breaches, Compounds []*Reference
 	Home                *Reference
 	Summary             string
-	// Domain is the domain that the id starts with, or nil.
+	// Domain is the domain that it belongs to, or nil. That is usually the one that the id starts with.
 	Domain *Domain
 }
 

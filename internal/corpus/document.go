@@ -56,8 +56,10 @@ type Document struct {
 	byAnchor  map[string]*Principle // the selected rules; "" is the whole file
 	byMention []*Reference          // indexed like Mentions
 	byLink    map[*parse.Link]*Reference
+	asDomain  *Domain // see [Corpus.CoreDomain]
 
-	traceTables map[*parse.Table]*Table
+	// These tables are recognized by their rows.
+	traceTables, antiPatternTables map[*parse.Table]*Table
 }
 
 // InFormatDomain reports whether the document belongs to a domain in atelier's own format. A document with

@@ -22,16 +22,17 @@ func newCorpus(t *filetree.Tree, cfg *config.Config, documents []*parse.Document
 			byPath:     map[string]*Document{},
 		},
 		nameIndex: nameIndex{
-			domainName: map[string]*Domain{},
-			domainPath: map[string]*Domain{},
-			named:      map[string]string{},
-			sameName:   map[string][]*Domain{},
-			antiByName: map[string]string{},
-			paddedID:   map[string]int{},
-			antiByID:   map[string]*AntiPattern{},
-			idByName:   map[string]*Entry{},
-			prefixes:   map[string]RegisterKind{},
-			defining:   map[*parse.Mention]*Entry{},
+			domainName:   map[string]*Domain{},
+			domainPath:   map[string]*Domain{},
+			named:        map[string]string{},
+			sameName:     map[string][]*Domain{},
+			antiPrefixes: map[string]bool{},
+			antiByName:   map[string]string{},
+			paddedID:     map[string]int{},
+			antiByID:     map[string]*AntiPattern{},
+			idByName:     map[string]*Entry{},
+			prefixes:     map[string]RegisterKind{},
+			defining:     map[*parse.Mention]*Entry{},
 		},
 	}
 	c.paths = sync.OnceValue(c.indexPaths)
@@ -93,6 +94,7 @@ func (c *Corpus) defineNames() {
 		c.findTopFolders()
 	}
 	if c.Core != nil {
+		c.Core.asDomain = c.newCoreDomain()
 		for _, def := range c.Core.Cores {
 			c.Cores = append(c.Cores, &Core{Definition: def, Document: c.Core})
 			c.Core.titles = addTitle(c.Core.titles, def)

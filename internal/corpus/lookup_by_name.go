@@ -231,7 +231,7 @@ func (c *Corpus) Names() []string {
 
 // DomainKey returns a domain's name, or its folder if another domain has that name.
 func (c *Corpus) DomainKey(d *Domain) string {
-	if c.DomainByName(d.Name) == d {
+	if named := c.DomainByName(d.Name); named == d || (named == nil && d == c.CoreDomain()) {
 		return d.Name
 	}
 	return d.Path

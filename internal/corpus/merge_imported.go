@@ -143,10 +143,6 @@ func (c *Corpus) union(imported *Corpus) *Corpus {
 		u.Core = imported.Core
 		u.Cores = imported.Cores
 	}
-	for _, a := range c.AntiPatterns {
-		a.Domain = cmp.Or(a.Domain, u.domainName[u.SlugDomain(a.ID)])
-	}
-	u.indexDomainNames()
 	u.indexSelected()
 	for _, manifest := range []*Document{c.ManifestDocument(), imported.ManifestDocument()} {
 		if manifest != nil {
@@ -159,14 +155,15 @@ func (c *Corpus) union(imported *Corpus) *Corpus {
 // mergedNames returns the names of a union, without the indexes that need the whole corpus.
 func mergedNames(imported, local nameIndex) nameIndex {
 	names := nameIndex{
-		domainName: merged(imported.domainName, local.domainName),
-		domainPath: merged(imported.domainPath, local.domainPath),
-		named:      merged(imported.named, local.named),
-		sameName:   merged(imported.sameName, local.sameName),
-		folders:    merged(imported.folders, local.folders),
-		antiByID:   merged(imported.antiByID, local.antiByID),
-		antiByName: merged(imported.antiByName, local.antiByName),
-		idByName:   merged(imported.idByName, local.idByName),
+		domainName:   merged(imported.domainName, local.domainName),
+		domainPath:   merged(imported.domainPath, local.domainPath),
+		named:        merged(imported.named, local.named),
+		sameName:     merged(imported.sameName, local.sameName),
+		folders:      merged(imported.folders, local.folders),
+		antiByID:     merged(imported.antiByID, local.antiByID),
+		antiPrefixes: merged(imported.antiPrefixes, local.antiPrefixes),
+		antiByName:   merged(imported.antiByName, local.antiByName),
+		idByName:     merged(imported.idByName, local.idByName),
 
 		// These stay local.
 		byPrefix: local.byPrefix,

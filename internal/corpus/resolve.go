@@ -384,7 +384,8 @@ func (r *resolver) slug(m *parse.Mention) *Reference {
 		return &Reference{Kind: ToAntiPattern, Status: Dangling, Problem: NoTarget}
 	}
 	renamed := r.c.withOtherDomain(m.Text)
-	if renamed == "" && slugPrefix(m.Text, func(name string) bool { return r.c.folder(name) != "" }) == "" {
+	isPrefix := func(name string) bool { return r.c.folder(name) != "" || r.c.antiPrefixes[name] }
+	if renamed == "" && slugPrefix(m.Text, isPrefix) == "" {
 		return nil
 	}
 	spoken := calledAntiPattern(m)

@@ -167,8 +167,8 @@ const (
 	CorePrinciples
 	// Breached is what a violation breaks: principles, core principles, or an anti-pattern.
 	Breached
-	// QualifiedPrinciples are principles with the names of their domains.
-	QualifiedPrinciples
+	// AnyPrinciples are principles of any domain, or core principles.
+	AnyPrinciples
 	// ListedDocument is the path of a document from the root.
 	ListedDocument
 	// DocumentReference is a reference to a document.
@@ -179,8 +179,8 @@ const (
 	Words
 	// RegisterID is an id such as D-062, or a range of ids.
 	RegisterID
-	// AntiPatternID is the name of a domain, a hyphen, and other words.
-	AntiPatternID
+	// AntiPatternName is an id or a plain name: see [AntiPatternIDOf].
+	AntiPatternName
 	// ViolationID is the name of a violation: see [IsViolationID].
 	ViolationID
 )
@@ -321,41 +321,38 @@ var Schemas = []*Schema{
 		In:    OutsideDomains,
 		Columns: []Column{
 			{
-				Name:     "Anti-pattern",
-				Type:     AntiPatternID,
-				Required: true,
-				Filled:   true,
-				Unique:   true,
-				Report:   invalidCell,
-				Help:     "use the domain, a hyphen, and a name, for example “messaging-unbounded-retry”",
+				Name:   "Anti-pattern",
+				Type:   AntiPatternName,
+				Filled: true,
+				Unique: true,
+				Report: invalidCell,
+				Help:   "enter a name, or an id such as “`messaging-unbounded-retry`”",
 			},
 			{
-				Name:     "Breaches",
-				Type:     QualifiedPrinciples,
-				Required: true,
-				Filled:   true,
-				Report:   invalidCell,
-				Help:     "name the domain and the principle, for example “messaging P5”",
+				Name:   "Breaches",
+				Type:   AnyPrinciples,
+				Filled: true,
+				Report: invalidCell,
+				Help:   "name a principle with its domain, such as “messaging P5”, or a core principle",
 			},
 			{
 				Name:   "Compounds",
-				Type:   QualifiedPrinciples,
+				Type:   AnyPrinciples,
 				Report: invalidCell,
-				Help:   "name the domain and the principle, for example “messaging P5”",
+				Help:   "name a principle with its domain, such as “messaging P5”, or a core principle",
 			},
 			{
-				Name:     "Document",
-				Type:     DocumentReference,
-				Required: true,
-				Filled:   true,
-				Report:   invalidCell,
-				Help:     "name the document that explains the anti-pattern, for example “domains/messaging/queues.md”",
+				Name:   "Document",
+				Type:   DocumentReference,
+				Filled: true,
+				Report: invalidCell,
+				Help:   "name the document that explains it, such as “domains/messaging/queues.md”, or enter “–”",
 			},
 			{Name: "Summary"},
 		},
 		Reports: map[string]Report{
-			MissingTable:  misnamedColumn,
-			MissingColumn: invalidCell,
+			MissingTable:  {},
+			MissingColumn: {},
 			DuplicateRow:  {Rule: duplicateKey.Rule, Tier: diag.TierRows},
 		},
 	},
@@ -412,12 +409,13 @@ type Table struct {
 
 // readTables finds the tables that match or nearly match a schema.
 func (d *Document) readTables() {
+	d.findAntiPatternTables()
 	for _, t := range d.Tables {
 		if t.Generated {
 			continue
 		}
 		if s := d.Schema(t); s != nil {
-			d.SchemaTables = append(d.SchemaTables, cmp.Or(d.traceTables[t], newTable(d, t, s)))
+			d.SchemaTables = append(d.SchemaTables, cmp.Or(d.antiPatternTables[t], d.traceTables[t], newTable(d, t, s)))
 			continue
 		}
 		for _, s := range Schemas {
@@ -433,13 +431,16 @@ func (d *Document) Schema(t *parse.Table) *Schema {
 	if trace := d.traceTables[t]; trace != nil && trace.Schema.In.Contains(d) {
 		return trace.Schema
 	}
+	if register := d.antiPatternTables[t]; register != nil {
+		return register.Schema
+	}
 	return schemaOf(t, placesOf(d))
 }
 
 func schemaOf(t *parse.Table, at Places) *Schema {
 	name := t.Name(0)
 	for _, s := range Schemas {
-		if s.In&at != 0 && s.Columns[0].HasName(name) {
+		if s.In&at != 0 && s.Columns[0].HasName(name) && s.Name != string(antiPatterns) {
 			return s
 		}
 	}

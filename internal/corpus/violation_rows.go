@@ -58,7 +58,8 @@ func mentionsOf(cell *parse.Block, kind parse.MentionKind) []*parse.Mention {
 	return xslices.Filter(cell.Mentions, func(m *parse.Mention) bool { return m.Kind == kind })
 }
 
-// readViolations reads a document's violation tables. Its references must be resolved first.
+// readViolations reads a document's violation tables, and its anti-patterns with plain names. Its references must be
+// resolved first.
 func (d *Document) readViolations() {
 	for _, t := range d.TablesOf("violation") {
 		d.ViolationTables = append(d.ViolationTables, t.Table)
@@ -66,17 +67,25 @@ func (d *Document) readViolations() {
 			d.ViolationRows = append(d.ViolationRows, d.violation(t, row))
 		}
 	}
+	for _, t := range d.antiPatternTables {
+		for _, row := range t.Rows {
+			if AntiPatternIDOf(row) == "" {
+				d.ViolationRows = append(d.ViolationRows, d.violation(t, row))
+			}
+		}
+	}
 	// The parser lists a table in a footnote last.
 	slices.SortFunc(d.ViolationRows, func(a, b *Violation) int { return a.Span.Start - b.Span.Start })
 }
 
 func (d *Document) violation(t *Table, row *parse.Row) *Violation {
+	what := t.Schema.Columns[0].Name
 	v := &Violation{
 		Document: d,
 		Row:      row,
 		Span:     row.Span,
-		Text:     t.Text(row, "Violation"),
-		Breach:   t.Cell(row, "Principle"),
+		Text:     t.Text(row, what),
+		Breach:   t.Cell(row, t.Schema.Columns[1].Name),
 	}
 	if t.Section != nil {
 		v.Anchor = t.Section.Anchor
@@ -91,7 +100,7 @@ func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 		}
 	}
 	v.ID, v.IDSpan = violationID(t, row)
-	v.addAntiPatterns(d, t.Cell(row, "Violation"))
+	v.addAntiPatterns(d, t.Cell(row, what))
 	cell := v.Breach
 	if cell == nil {
 		return v
@@ -145,13 +154,25 @@ func (v *Violation) Breaches() (primary, secondary []*Principle) {
 	return slices.Clip(v.breaches[:v.primary]), slices.Clip(v.breaches[v.primary:])
 }
 
-// Domain returns the domain of the violation's document. In a guide, it returns the domain of the first principle
-// that the violation breaks, or nil.
+// Domain returns the domain of the violation's document. Outside of domains, it returns the domain of the first
+// principle that the violation breaks, or else [Corpus.CoreDomain] if it breaks a core principle, or nil.
 func (v *Violation) Domain() *Domain {
-	if v.Document.Domain == nil && len(v.breaches) > 0 {
+	switch {
+	case v.Document.Domain != nil:
+		return v.Document.Domain
+	case len(v.breaches) > 0:
 		return v.breaches[0].Domain
+	case len(v.Cores) > 0:
+		return v.Document.corpus.CoreDomain()
 	}
-	return v.Document.Domain
+	return nil
+}
+
+// OtherViolationSources returns the documents outside of domains that can have violations: guides and registers.
+func (c *Corpus) OtherViolationSources() []*Document {
+	return xslices.Filter(c.Documents, func(d *Document) bool {
+		return d.Domain == nil && (d.Kind == KindGuide || d.antiPatternTables != nil)
+	})
 }
 
 // principlesOf returns the principles that mentions refer to, each once.

@@ -25,14 +25,13 @@ func antiPatternUndefined(p *check.Pass, d *corpus.Document) {
 func undefinedAntiPattern(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	found := diag.At(ref.From.File, ref.Span, ref.Text).Say("unknown anti-pattern “%s”", ref.Text).
 		Help("correct the id, or add it to the anti-pattern register")
+	found.Group = ref.Text
+	found.Tier = diag.TierLinks // nothing is generated from a citation, so it must not stop a command
 	if ref.Correction != "" {
 		a := c.AntiPattern(ref.Correction)
-		if a == nil { // the index doesn't contain malformed ids
-			i := slices.IndexFunc(c.AntiPatterns, func(a *corpus.AntiPattern) bool { return a.ID == ref.Correction })
-			a = c.AntiPatterns[i]
-		}
+		losesDomain := c.SlugDomain(ref.Text) != "" && c.SlugDomain(a.ID) == "" // the typo may be in the register
 		return found.DidYouMean(a.ID).
-			SafeIf(isTypo(ref.Text, a.ID, true)).
+			SafeIf(isTypo(ref.Text, a.ID, true) && !losesDomain).
 			NoFixIf(isOtherWord(ref.Text, a.ID) || !fuzzy.SameNumbers(ref.Text, a.ID)).
 			See(a.Document.File, a.Span, "the registered id")
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // idColumns are the types of the columns that list principles or core principles.
-var idColumns = []corpus.Type{corpus.OwnPrinciple, corpus.CorePrinciples, corpus.Breached, corpus.QualifiedPrinciples}
+var idColumns = []corpus.Type{corpus.OwnPrinciple, corpus.CorePrinciples, corpus.Breached, corpus.AnyPrinciples}
 
 // formatLeftover reports the text in a list of ids that atelier would skip.
 func formatLeftover(p *check.Pass, d *corpus.Document) {
@@ -121,10 +121,10 @@ func leftover(d *corpus.Document, b *parse.Block, kind corpus.Type) *diag.Diagno
 }
 
 var idColumnHelp = map[corpus.Type]string{
-	corpus.OwnPrinciple:        "name one principle per row",
-	corpus.CorePrinciples:      "list core principles as “C1, C2”",
-	corpus.Breached:            "list principles as “P1, P2”",
-	corpus.QualifiedPrinciples: "list principles as “messaging P1, messaging P2”",
+	corpus.OwnPrinciple:   "name one principle per row",
+	corpus.CorePrinciples: "list core principles as “C1, C2”",
+	corpus.Breached:       "list principles as “P1, P2”",
+	corpus.AnyPrinciples:  "list principles as “messaging P1, messaging P2”",
 }
 
 // belongsIn reports whether a column reads a mention that follows a number of other ids.

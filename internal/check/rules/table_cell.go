@@ -59,16 +59,10 @@ func (c *tableCell) explain(found *diag.Diagnostic) {
 	switch c.column.Type {
 	case corpus.OwnPrinciple, corpus.Breached:
 		c.explainPrinciple(found)
-	case corpus.QualifiedPrinciples:
+	case corpus.AnyPrinciples:
 		for _, m := range c.Mentions {
 			if d := c.checks.corpus.DomainByName(m.Domain()); d != nil {
 				found.Related = append(found.Related, relatedTitle(d.First, "the domain "+d.Name))
-			}
-		}
-	case corpus.AntiPatternID:
-		for end := strings.LastIndexByte(text, '-'); end > 0; end = strings.LastIndexByte(text[:end], '-') {
-			if d := c.checks.withoutDomain[text[:end]]; d != nil {
-				found.Related = []diag.Related{relatedTitle(d, "the folder of this document isn't a domain")}
 			}
 		}
 	case corpus.ListedDocument:
@@ -170,13 +164,14 @@ func (c *tableCell) valid() bool {
 		})
 	case corpus.CorePrinciples:
 		return c.names(func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToCore })
-	case corpus.QualifiedPrinciples:
-		return c.names(func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToPrinciple })
+	case corpus.AnyPrinciples:
+		return c.citesPrinciple() || (corpus.IsDash(text) && !c.column.Filled)
 	case corpus.Breached:
 		return c.breached()
 	case corpus.DocumentReference:
 		links := slices.ContainsFunc(c.Prose.Inlines, func(in parse.Inline) bool { return in.Kind == parse.LinkText })
-		return links || c.names(func(*corpus.Reference) bool { return true })
+		isOptional := corpus.IsDash(text) || corpus.AntiPatternIDOf(c.row) == ""
+		return links || isOptional || c.names(func(*corpus.Reference) bool { return true })
 	case corpus.ListedDocument:
 		listed := c.checks.listedIn[c.Block]
 		return text != "" && (listed == nil || listed.Exists || listed.Planned) // nil is a folder
@@ -189,8 +184,6 @@ func (c *tableCell) valid() bool {
 		return len(c.Mentions) > 0 && c.Mentions[0].Kind == parse.IDMention && c.Mentions[0].Start == 0
 	case corpus.ViolationID:
 		return corpus.IsViolationID(text)
-	case corpus.AntiPatternID:
-		return antiPatternID.MatchString(text) && c.checks.corpus.SlugDomain(text) != ""
 	}
 	return text != ""
 }
@@ -201,6 +194,13 @@ func (c *tableCell) names(wanted func(*corpus.Reference) bool) bool {
 		ref := c.table.Document.Reference(m)
 		return ref != nil && wanted(ref)
 	})
+}
+
+// citesPrinciple reports whether the cell names a principle or a core principle. A number without a domain
+// counts, because it has its own finding.
+func (c *tableCell) citesPrinciple() bool {
+	isPrinciple := func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToPrinciple || ref.Kind == corpus.ToCore }
+	return startsWith(c.Block, parse.PrincipleMention) || c.names(isPrinciple)
 }
 
 // breached reports whether a violation names what it breaks: a principle, a core principle, or an
@@ -241,8 +241,8 @@ func (c *tableCell) wrong() string {
 		return "isn't a principle of " + c.table.Document.Domain.Short
 	case corpus.CorePrinciples:
 		return "isn't a core principle"
-	case corpus.QualifiedPrinciples:
-		return "doesn't name a domain and a principle"
+	case corpus.AnyPrinciples:
+		return "doesn't name a principle with its domain, or a core principle"
 	case corpus.DocumentReference:
 		return "isn't a document"
 	case corpus.ListedDocument:
@@ -251,8 +251,6 @@ func (c *tableCell) wrong() string {
 		return "isn't “" + strings.Join(c.column.Words, "” or “") + "”"
 	case corpus.ViolationID:
 		return "isn't a valid id"
-	case corpus.AntiPatternID:
-		return "isn't an id of the form <domain>-<name>"
 	}
 	if c.table.Document.Domain == nil {
 		return "doesn't name a domain and a principle"
@@ -280,8 +278,11 @@ func (c *tableCell) values() []string {
 			return corpus.IDs(c.Mentions[0])
 		}
 		return nil
-	case corpus.AntiPatternID:
-		return []string{c.text}
+	case corpus.AntiPatternName:
+		if id := corpus.AntiPatternIDOf(c.row); id != "" {
+			return []string{id}
+		}
+		return nil // two domains may use the same plain name
 	}
 	text := strings.TrimRight(strings.TrimSuffix(c.text, "."), " ")
 	if len(c.Prose.Code()) == 0 { // case matters in code
@@ -295,8 +296,6 @@ func (c *tableCell) defined() bool {
 	switch c.column.Type {
 	case corpus.OwnPrinciple:
 		return c.names(func(ref *corpus.Reference) bool { return ref.Principle != nil && ref.Principle.Trace != nil })
-	case corpus.AntiPatternID:
-		return c.checks.corpus.AntiPattern(c.text) != nil
 	case corpus.RegisterID:
 		return c.valid() && c.checks.corpus.Entry(c.Mentions[0].Text) != nil
 	}
@@ -314,8 +313,6 @@ func unknownWords(text string, known []string) []string {
 	}
 	return out
 }
-
-var antiPatternID = regexp.MustCompile(`^[a-z0-9]+(?:-[a-z0-9]+)+$`)
 
 var sinceForm = regexp.MustCompile(`^[vV]?\.?(\d+(?:\.\d+){1,2})[\s,/·-]*(?:[pP](?:hase)?\s*(\d+))?$`)
 

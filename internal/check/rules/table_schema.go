@@ -2,7 +2,6 @@ package rules
 
 import (
 	"cmp"
-	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -45,8 +44,6 @@ type tableTargets struct {
 	unlisted func() map[string]*corpus.Document
 	// listedIn has the document that each cell in a Path column of the manifest names.
 	listedIn map[*parse.Block]*corpus.ManifestRow
-	// withoutDomain are documents without a domain, by the names of their folders.
-	withoutDomain map[string]*corpus.Document
 	// titled are principles by the path of their domain and their title.
 	titled map[string]*corpus.Principle
 }
@@ -64,10 +61,9 @@ func checkTables(p *check.Pass, d *corpus.Document) *tableChecks {
 
 func readTableTargets(c *corpus.Corpus) *tableTargets {
 	t := &tableTargets{
-		unlisted:      sync.OnceValue(func() map[string]*corpus.Document { return indexUnlisted(c) }),
-		listedIn:      map[*parse.Block]*corpus.ManifestRow{},
-		withoutDomain: map[string]*corpus.Document{},
-		titled:        map[string]*corpus.Principle{},
+		unlisted: sync.OnceValue(func() map[string]*corpus.Document { return indexUnlisted(c) }),
+		listedIn: map[*parse.Block]*corpus.ManifestRow{},
+		titled:   map[string]*corpus.Principle{},
 	}
 	if c.Manifest != nil {
 		for _, row := range xslices.Filter(c.Manifest.Names, (*corpus.ManifestRow).InPathColumn) {
@@ -77,11 +73,6 @@ func readTableTargets(c *corpus.Corpus) *tableTargets {
 	for _, d := range c.Domains {
 		for _, p := range d.Principles {
 			t.titled[d.Path+" "+folded(p.Title)] = p
-		}
-	}
-	for _, d := range c.Documents {
-		if d.Domain == nil {
-			t.withoutDomain[path.Base(path.Dir(d.Path))] = d
 		}
 	}
 	return t
@@ -104,7 +95,7 @@ func (t *tableChecks) registeredElsewhere(cell *tableCell, id string) *tableCell
 	if e := t.corpus.Entry(id); cell.column.Type == corpus.RegisterID && e != nil && e.Register.Document != d {
 		return &tableCell{Block: e.Cells[0], table: e.Register.Table, row: e.Row}
 	}
-	if a := t.corpus.AntiPattern(id); cell.column.Type == corpus.AntiPatternID && a != nil && a.Document != d {
+	if a := t.corpus.AntiPattern(id); cell.column.Type == corpus.AntiPatternName && a != nil && a.Document != d {
 		return &tableCell{Block: a.Cells[0], table: a.Table, row: a.Row}
 	}
 	return nil

@@ -237,7 +237,12 @@ func (e *extractor) copyRegisters() {
 		deletions[d] = append(deletions[d], diag.Edit{File: d.File, Span: line})
 	}
 	for _, a := range e.Corpus.AntiPatterns {
-		keepIf(e.chosen[a.Domain], a.Document, a.Span)
+		keepIf(e.chosen[a.Domain] || a.Domain == nil, a.Document, a.Span)
+	}
+	for _, d := range e.Corpus.OtherViolationSources() {
+		for _, v := range xslices.Filter(d.ViolationRows, (*corpus.Violation).IsAntiPattern) {
+			keepIf(e.chosen[v.Domain()] || v.Domain() == e.Corpus.CoreDomain(), d, v.Span)
+		}
 	}
 	for _, register := range e.Corpus.Registers {
 		for _, entry := range register.Entries {
@@ -316,7 +321,7 @@ func (e *extractor) recordOmitted() {
 		}
 	}
 	for _, a := range c.AntiPatterns {
-		if c.AntiPattern(a.ID) == a && !e.chosen[a.Domain] {
+		if c.AntiPattern(a.ID) == a && a.Domain != nil && !e.chosen[a.Domain] {
 			omit(a.ID, pages.Document(a.Document))
 		}
 	}

@@ -174,7 +174,7 @@ func (p *Plan) renameDomainsIn(moved string) error {
 			p.searchFor(d.Short+"/"+principle.ID(), "")
 		}
 		for _, a := range p.corpus.AntiPatterns {
-			if id := name + strings.TrimPrefix(a.ID, d.Short); a.Domain == d {
+			if id := name + strings.TrimPrefix(a.ID, d.Short); a.Domain == d && p.corpus.SlugDomain(a.ID) == d.Short {
 				p.setAntiPatternID(a, id)
 			}
 		}

@@ -267,12 +267,14 @@ func anchorName(file, anchor string) corpus.Name {
 func itemName(id string) corpus.Name { return corpus.Name{Kind: corpus.ItemName, ID: id} }
 
 func (p *Plan) renameAntiPattern(a *corpus.AntiPattern, id string) error {
+	prefix := p.corpus.SlugDomain(a.ID)
 	switch {
 	case p.corpus.AntiPattern(id) != nil:
 		return fmt.Errorf("the anti-pattern %s already exists; choose another id", id)
-	case !parse.IsSlug(id) || p.corpus.SlugDomain(id) != p.corpus.SlugDomain(a.ID):
-		return fmt.Errorf("%q isn't a valid id; use lowercase words and hyphens, starting with “%s-”",
-			id, p.corpus.SlugDomain(a.ID))
+	case prefix != "" && (!parse.IsSlug(id) || p.corpus.SlugDomain(id) != prefix):
+		return fmt.Errorf("%q isn't a valid id; use lowercase words and hyphens, starting with “%s-”", id, prefix)
+	case !parse.IsSlug(id):
+		return fmt.Errorf("%q isn't a valid id; use lowercase words and hyphens", id)
 	}
 	p.setAntiPatternID(a, id)
 	p.summarize("renamed %s to %s", a.ID, id)
@@ -318,6 +320,10 @@ func (p *Plan) renameItem(old, new string) error {
 		v := row.Document.ViolationRowAt(row.Start)
 		if v == nil {
 			return fmt.Errorf("%s has no row in a violation table, so it can't get a name", old)
+		}
+		if v.IsAntiPattern() {
+			return fmt.Errorf("%s is an anti-pattern with a plain name; to give it an id, edit the first cell of %s:%d",
+				old, v.Document.Path, row.Line())
 		}
 		byTable[v.Row.Table] = append(byTable[v.Row.Table], v)
 	}

@@ -14,7 +14,8 @@ import (
 // A Checklist has the principles to check a change against. Each violation appears once, under the first of its
 // principles that the checklist includes.
 type Checklist struct {
-	// Domains are in the order of the corpus. For a change, the general ones come last.
+	// Domains are in the order of the corpus, followed by [corpus.Corpus.CoreDomain] if that has violations.
+	// For a change, the general ones come last.
 	Domains []*Domain
 	// Change is the change that the checklist is for, or nil.
 	Change *Change
@@ -219,8 +220,8 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 	}
 	isNarrowed := len(chosen.domains)+len(chosen.principles)+len(chosen.documents) > 0
 	var domains []*Domain
-	for _, d := range s.Corpus.Domains {
-		if !allows(chosen.domains, d) {
+	for _, d := range append(slices.Clip(s.Corpus.Domains), s.Corpus.CoreDomain()) {
+		if d == nil || !allows(chosen.domains, d) {
 			continue
 		}
 		section := &Domain{Domain: d, Key: s.Corpus.DomainKey(d), Title: d.Title(), Paths: s.Corpus.Scope(d)}

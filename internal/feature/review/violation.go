@@ -57,21 +57,21 @@ func Rows(c *corpus.Corpus) []*Row {
 	for _, d := range c.Domains {
 		documents = append(documents, d.Documents...)
 	}
-	for _, doc := range append(documents, c.Guides()...) {
+	for _, doc := range append(documents, c.OtherViolationSources()...) {
 		for _, row := range RowsOf(c, doc) {
 			rows = append(rows, row)
 			inTables[row.AntiPattern] = true
 		}
 	}
 	for _, a := range c.AntiPatterns {
-		if a.Domain != nil && !inTables[a.ID] {
-			rows = append(rows, registerRow(a))
+		if domain := cmp.Or(a.Domain, c.CoreDomain()); domain != nil && !inTables[a.ID] {
+			rows = append(rows, registerRow(a, domain))
 		}
 	}
 	return rows
 }
 
-// RowsOf returns the rows of the violation tables in a document. A row of a guide needs a principle.
+// RowsOf returns the rows of the violation tables in a document. Outside of domains, a row needs a principle.
 func RowsOf(c *corpus.Corpus, doc *corpus.Document) []*Row {
 	var rows []*Row
 	taken := map[string]int{}
@@ -99,18 +99,18 @@ func RowsOf(c *corpus.Corpus, doc *corpus.Document) []*Row {
 	return rows
 }
 
-func registerRow(a *corpus.AntiPattern) *Row {
+func registerRow(a *corpus.AntiPattern, domain *corpus.Domain) *Row {
 	row := &Row{
 		Anchor:      a.ID,
-		Text:        a.Summary,
+		Text:        strings.ReplaceAll(a.ID, "-", " "),
 		AntiPattern: a.ID,
 		Principles:  principlesOf(a.Breaches),
 		Secondary:   principlesOf(a.Compounds),
-		Domain:      a.Domain,
+		Domain:      domain,
 		Document:    a.Document,
 		Start:       a.Row.Span.Start,
 	}
-	if cell := a.Row.Cell("summary"); cell != nil {
+	if cell := a.Table.Cell(a.Row, "Summary"); a.Summary != "" {
 		row.Text = cell.Prose.Text
 		row.Code = cell.Prose.Code()
 	}
