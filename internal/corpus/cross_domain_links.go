@@ -9,13 +9,14 @@ import (
 	"atelier/internal/parse"
 )
 
-// A Crossing is a reference from one domain folder to another. Only crossings have a direction.
+// A Crossing is a reference from one domain folder to another, or between a domain and a guide that has a Since.
+// Only crossings have a direction.
 type Crossing struct {
 	*Reference
 	// OwnerPath is the path of the document that owns the target. Owner is that document, or nil if it is only planned.
 	OwnerPath string
 	Owner     *Document
-	// Folder is the folder of the owner's domain, which may only be planned.
+	// Folder is the folder of the owner's domain, which may only be planned. For a guide, it is the path.
 	Folder string
 }
 
@@ -24,7 +25,7 @@ type Crossing struct {
 func (d *Document) Crossings() []Crossing {
 	c := d.corpus
 	from := c.FolderOf(d)
-	if from == "" {
+	if from == "" && !d.isDatedGuide() {
 		return nil
 	}
 	var out []Crossing
@@ -41,6 +42,8 @@ func (d *Document) Crossings() []Crossing {
 			x.Folder = c.domainFolderAround(x.OwnerPath)
 		case x.Owner.InFormatDomain():
 			x.Folder = x.Owner.Domain.Path
+		case x.Owner.isDatedGuide() && d.InFormatDomain():
+			x.Folder = x.OwnerPath
 		}
 		if x.Folder != "" && x.Folder != from {
 			out = append(out, x)
@@ -48,6 +51,8 @@ func (d *Document) Crossings() []Crossing {
 	}
 	return out
 }
+
+func (d *Document) isDatedGuide() bool { return d.Kind == KindGuide && d.Row.Dated() }
 
 // A Direction says whether a link between two domains goes to older or to later work.
 type Direction uint8
@@ -65,8 +70,8 @@ const (
 func (c *Corpus) DirectionOf(from *Document, to string) Direction {
 	source := from.AgeRow()
 	target := c.AgeRowAt(to)
-	sourceIsListed := c.Manifest.ListsDomainAt(c.FolderOf(from))
-	targetIsListed := c.Manifest.ListsDomainAt(c.domainFolderOf(to))
+	sourceIsListed := source != nil || c.Manifest.ListsDomainAt(c.FolderOf(from))
+	targetIsListed := target != nil || c.Manifest.ListsDomainAt(c.domainFolderOf(to))
 	switch {
 	case c.Manifest == nil:
 		return Unordered
@@ -74,7 +79,7 @@ func (c *Corpus) DirectionOf(from *Document, to string) Direction {
 		return Backward
 	case lockfile.Contains(to), targetIsListed && !sourceIsListed:
 		return Forward
-	case sourceIsListed && !targetIsListed:
+	case sourceIsListed && !targetIsListed && from.Kind != KindGuide:
 		return Backward
 	case !source.Dated() || !target.Dated():
 		return Unordered

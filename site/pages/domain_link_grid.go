@@ -49,7 +49,7 @@ type linkCell struct {
 
 // hasLinkGrid reports whether any domain links to another one.
 func (s *plan) hasLinkGrid() bool {
-	exists := func(x corpus.Crossing) bool { return x.Owner != nil }
+	exists := func(x corpus.Crossing) bool { return x.Owner != nil && x.Owner.Domain != nil }
 	linksOut := func(d *corpus.Document) bool { return slices.ContainsFunc(d.Crossings(), exists) }
 	hasLinks := func(d *corpus.Domain) bool { return slices.ContainsFunc(d.Documents, linksOut) }
 	return len(s.Corpus.Domains) > 1 && slices.ContainsFunc(s.Corpus.Domains, hasLinks)

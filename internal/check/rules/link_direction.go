@@ -28,7 +28,7 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 	case x.From == c.Core:
 		d.Say("the core document links to “%s”, but it must not link to other documents", to).
 			Help("link from the other document to the core document instead")
-	case !c.Manifest.ListsDomainAt(x.Folder):
+	case row == nil:
 		d.Say("“%s” links to “%s”, which is newer because the manifest doesn't list its domain", x.From.Path, to)
 		helpAcknowledge(c, d, "link from the newer document instead", x)
 	default:
@@ -86,7 +86,7 @@ func mutualLinks(p *check.Pass) {
 		for _, x := range d.Crossings() {
 			isSettled := c.DirectionOf(d, x.OwnerPath) != corpus.Unordered ||
 				c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil
-			if isSettled || seen[x.OwnerPath] {
+			if isSettled || seen[x.OwnerPath] || d.Kind == corpus.KindGuide {
 				continue
 			}
 			seen[x.OwnerPath] = true

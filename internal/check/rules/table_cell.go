@@ -199,7 +199,9 @@ func (c *tableCell) names(wanted func(*corpus.Reference) bool) bool {
 // citesPrinciple reports whether the cell names a principle or a core principle. A number without a domain
 // counts, because it has its own finding.
 func (c *tableCell) citesPrinciple() bool {
-	isPrinciple := func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToPrinciple || ref.Kind == corpus.ToCore }
+	isPrinciple := func(ref *corpus.Reference) bool {
+		return ref.Kind == corpus.ToPrinciple || ref.Kind == corpus.ToCore
+	}
 	return startsWith(c.Block, parse.PrincipleMention) || c.names(isPrinciple)
 }
 
