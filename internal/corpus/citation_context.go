@@ -37,7 +37,7 @@ func (d *Document) lacksBase() bool {
 // contextScope returns the domain that the context gives to a bare number. If it doesn't give exactly one, the
 // number is recorded in [Document.WithoutDomain], and the result is nil.
 func (r *resolver) contextScope(m *parse.Mention) *scope {
-	if !r.usesContext || m.Block.Generated {
+	if !r.usesContext || m.Block.Generated || r.followsMilestone(m) {
 		return nil
 	}
 	s := r.contextOf(m.Block.TableRow(), m.Block.Section)
@@ -45,6 +45,16 @@ func (r *resolver) contextScope(m *parse.Mention) *scope {
 		r.d.WithoutDomain = append(r.d.WithoutDomain, m)
 	}
 	return s
+}
+
+// followsMilestone is true for the number in "Edge (v0.4, P1)", which may be a phase.
+func (r *resolver) followsMilestone(m *parse.Mention) bool {
+	if m.Index == 0 {
+		return false
+	}
+	previous := r.d.Mentions[m.Index-1]
+	isAdjacent := previous.Block == m.Block && previous.End+len(", ") == m.Start
+	return isAdjacent && previous.Kind == parse.MilestoneMention && strings.HasSuffix(m.Before(), ", ")
 }
 
 // contextOf returns the only domain that a row names, or else the nearest heading that names any. Both may be nil.

@@ -14,8 +14,11 @@ type domainNames struct {
 	longest int
 }
 
-// nameKey spells a name like a folder: "machine-learning" for "Machine Learning".
-func nameKey(name string) string { return strings.ReplaceAll(strings.ToLower(name), " ", "-") }
+// nameKey spells a name like a folder: "machine-learning" for "Machine Learning", and "ai/ml" for "AI / ML".
+func nameKey(name string) string {
+	name = strings.ReplaceAll(strings.ToLower(name), " / ", "/")
+	return strings.ReplaceAll(name, " ", "-")
+}
 
 // indexDomainNames lets [Corpus.DomainCalled] find the domains.
 func (c *Corpus) indexDomainNames() {
@@ -38,7 +41,7 @@ func (c *Corpus) indexDomainNames() {
 		names.longest = max(names.longest, len(d.Name))
 		if !d.Selected() {
 			add(names.byTitle, d.Title(), d)
-			names.longest = max(names.longest, len(d.Title()))
+			names.longest = max(names.longest, len(strings.ReplaceAll(d.Title(), "/", " / ")))
 		}
 	}
 	names.longest = min(names.longest, contextBytes)
