@@ -152,7 +152,7 @@ func TestCompare(t *testing.T) {
 		{"trace", func(f map[string]string) {
 			edit(f, first, "| P1 Waits are Bounded | C1 | A hang is wrong |", "| P1 Waits are Bounded | C1, C2 | A hang is wrong |")
 			edit(f, first, "| P2 Order is Declared | C1 | Order is a property |\n", "")
-		}, []string{"trace changed a P1", "trace removed a P2"}},
+		}, []string{"trace changed a P1", "trace reworded a P2"}},
 		{"trace reworded", func(f map[string]string) { edit(f, first, "| A hang is wrong |", "| A hang is a fault |") }, []string{"trace reworded a P1"}},
 		{"violations", func(f map[string]string) {
 			edit(f, first, "| Wait with no timeout (a caller hangs) |", "| Wait with no timeout at all (a caller hangs) |")

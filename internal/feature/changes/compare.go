@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/source"
 	"atelier/internal/base/textdiff"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -62,29 +63,42 @@ func (c *comparison) definitions(old, now target, before, after *parse.Definitio
 	}
 }
 
-// compareTrace compares the trace rows of one principle.
-func (c *comparison) compareTrace(before, after *corpus.Principle) {
-	change := &Change{Kind: Trace, Name: after.Name()}
-	if before.Trace != nil {
-		cores := strings.Join(corpus.CoreIDs(before.Trace.Numbers), ", ")
-		change.Before = side(before.Trace.Document, before.Trace.Span, cores)
-	}
-	if after.Trace != nil {
-		cores := strings.Join(corpus.CoreIDs(after.Trace.Numbers), ", ")
-		change.After = side(after.Trace.Document, after.Trace.Span, cores)
-	}
+// traceSide returns the row of a principle's trace, or else its sentence, or nil.
+func traceSide(p *corpus.Principle) *Side {
+	cores := strings.Join(corpus.CoreIDs(p.CoreNumbers()), ", ")
 	switch {
-	case before.Trace == nil && after.Trace == nil:
+	case p.Trace != nil:
+		return side(p.Trace.Document, p.Trace.Span, cores)
+	case len(p.InProse) > 0:
+		at := p.Section.DerivesFrom[0].Span.Start // an empty span, because the statement is compared as a whole
+		return side(p.Document, source.Span{Start: at, End: at}, cores)
+	}
+	return nil
+}
+
+// reasonOf returns the reason in a principle's trace row, or "". The reasons in a sentence are part of the statement.
+func reasonOf(p *corpus.Principle) string {
+	if p.Trace == nil {
+		return ""
+	}
+	return plaintext.OneLine(p.Trace.Why)
+}
+
+// compareTrace compares the traces of one principle, wherever they are.
+func (c *comparison) compareTrace(before, after *corpus.Principle) {
+	change := &Change{Kind: Trace, Name: after.Name(), Before: traceSide(before), After: traceSide(after)}
+	switch {
+	case change.Before == nil && change.After == nil:
 		return
-	case before.Trace == nil:
+	case change.Before == nil:
 		change.Action = Added
-	case after.Trace == nil:
+	case change.After == nil:
 		change.Action = Removed
 	case change.Before.Text != change.After.Text:
 		change.Action = Changed
 	default:
-		old := plaintext.OneLine(before.Trace.Why)
-		now := plaintext.OneLine(after.Trace.Why)
+		old := reasonOf(before)
+		now := reasonOf(after)
 		if c.same(old, now) {
 			return
 		}
