@@ -70,7 +70,7 @@ func (s *builder) document(d *corpus.Document) view {
 	v.Findings = s.findingsWithin(d, source.Span{End: len(d.File.Text)}, "")
 	v.ID, v.CustomID = s.renderable(d).TitleIDs()
 	introduction, sections := s.articleParts(d, url)
-	if d == s.Corpus.Matrix && s.hasHandWrittenMatrix() && len(d.Generated) == 0 {
+	if s.lacksMatrixBlock(d) {
 		sections += s.generated(matrix.Principles, url) // the domains that the file still lacks
 	}
 	if node := s.Navigation().Node(d); node != nil && len(node.Children) > 0 {

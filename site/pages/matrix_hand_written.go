@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"atelier/internal/corpus"
+	"atelier/internal/feature/matrix"
+	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markup"
 	"atelier/site/routes"
@@ -18,6 +20,12 @@ import (
 
 func (s *builder) hasHandWrittenMatrix() bool {
 	return slices.ContainsFunc(s.Corpus.Domains, (*corpus.Domain).HasMatrixRows)
+}
+
+// lacksMatrixBlock reports whether a document is the matrix, and has no block in whose place the grid would be.
+func (s *builder) lacksMatrixBlock(d *corpus.Document) bool {
+	isGrid := func(g *parse.Generated) bool { return g.Name == matrix.Principles }
+	return d == s.Corpus.Matrix && s.Corpus.UsesFormat() && !slices.ContainsFunc(d.Generated, isGrid)
 }
 
 // handWrittenGrid renders the table of the matrix that starts at an offset. The result is false if it isn't a table
@@ -53,10 +61,14 @@ func (s *builder) handWrittenGrid(start int, page string) (template.HTML, bool) 
 	return s.execute("matrix", t), true
 }
 
-// fitsGrid reports whether a row has only a principle, its domain, a list of core principles, and a reason.
+// fitsGrid reports whether a row is the first one of its principle, and has nothing but that principle, its domain,
+// a list of core principles, and a reason.
 func (s *builder) fitsGrid(trace *corpus.Trace) bool {
 	p := trace.Principle()
-	if p == nil || len(trace.Cores) == 0 || hasRemark(trace.CoreCell.Prose.Text) {
+	if p == nil || len(p.MatrixRows) == 0 || p.MatrixRows[0] != trace {
+		return false
+	}
+	if len(trace.Cores) == 0 || hasRemark(trace.CoreCell.Prose.Text) {
 		return false
 	}
 	if after := trace.Mention.After(); hasRemark(strings.Replace(after, p.Title, "", 1)) {

@@ -1,0 +1,54 @@
+package pages_test
+
+import (
+	"strings"
+	"testing"
+
+	. "atelier/site/sitetest"
+)
+
+func TestHandWrittenMatrix(t *testing.T) {
+	const corpus = `-- domains/core/first-principles.md --
+# Core
+
+### C1. Correctness
+It is right.
+-- domains/faults/first-principles.md --
+# Faults
+
+### P1. Faults are Values
+Return each fault.
+-- domains/queues/first-principles.md --
+# Queues
+
+### P1. Queues are Bounded
+Give each queue a limit. This derives from C1.
+-- matrix/principles-matrix.md --
+# Matrix
+
+## Faults
+
+`
+	const head = "| Rule | Core | Why | Notes |\n|-|-|-|-|\n"
+	for _, test := range []struct {
+		table, kept string
+		grids       int
+	}{
+		{head + "| P1 | C1 | Callers react, as in queues P1 | |", "Callers react", 2},
+		{head + "| P1 | C1 | Callers react | Disputed |", "Disputed", 1},
+		{head + "| P1 | C1 (only in part) | Callers react | |", "only in part", 1},
+		{head + "| P1 | C1 | Callers react | |\n| Total | 1 | | |", "Total", 1},
+		{"The rows come later.", "The rows come later.", 1},
+	} {
+		files := Build(t, Archive(corpus+test.table+"\n"))
+		Crawl(t, files, "")
+		page := PageOf(t, files, "matrix/principles-matrix.html")
+		text := TextOf(Find(page, "main", "id", "A-main")[0])
+		if grids := len(Find(page, "table", "class", "matrix")); grids != test.grids {
+			t.Errorf("%q: got %d grids, want %d", test.table, grids, test.grids)
+		}
+		if !strings.Contains(text, test.kept) || strings.Count(text, "Queues are Bounded") != 1 {
+			t.Errorf("%q: the page has %q", test.table, text)
+		}
+	}
+}
