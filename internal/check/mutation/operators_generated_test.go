@@ -1,9 +1,11 @@
 package mutation
 
 import (
+	"slices"
 	"strings"
 
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/genblock"
 	"atelier/internal/feature/review"
@@ -39,11 +41,44 @@ var generatedFaults = []Operator{
 		}
 		return out
 	}},
+	{"trace/matrix-mismatch", inHandWrittenMatrix(func(d *corpus.Document, t *parse.Table) []Mutant {
+		return xslices.Map(t.Rows, func(row *parse.Row) Mutant {
+			return replace(d, row.Cells[1].Span, "C1, C2, C3, C4, C5, C6")
+		})
+	})},
+	{"trace/missing-row", inHandWrittenMatrix(func(d *corpus.Document, t *parse.Table) []Mutant {
+		return xslices.Map(t.Rows, func(row *parse.Row) Mutant {
+			return at(replace(d, line(d, row.Span.Start), ""), t.Span.Start)
+		})
+	})},
+	{"matrix/missing-domain", inHandWrittenMatrix(func(d *corpus.Document, t *parse.Table) []Mutant {
+		return []Mutant{at(replace(d, t.Span, ""), d.TitleSpan.Start)}
+	})},
 	{"generated/markers", eachBlock(markerFaults)},
 	{"generated/markers", eachBlock(func(d *corpus.Document, g *parse.Generated) []Mutant { // a letter too many
 		i := strings.Index(d.File.Slice(g.Begin.Span), g.Name)
 		return []Mutant{insert(d, g.Begin.Span.Start+i, "x", ""), insert(d, g.Begin.Span.Start+i+len(g.Name), "s", "")}
 	})},
+}
+
+// inHandWrittenMatrix makes faults in the tables of the matrix, and blanks its markers, so that the rows are
+// hand-written.
+func inHandWrittenMatrix(f func(*corpus.Document, *parse.Table) []Mutant) func(*Sound) []Mutant {
+	return func(s *Sound) []Mutant {
+		d := s.Matrix
+		var blanks []Edit
+		for _, marker := range d.Markers {
+			blanks = append(blanks, Edit{d.Path, marker.Span, strings.Repeat(" ", marker.Span.Len())})
+		}
+		var out []Mutant
+		for _, t := range d.Tables {
+			for _, m := range f(d, t) {
+				m.Edits = slices.Concat(blanks, m.Edits)
+				out = append(out, m)
+			}
+		}
+		return out
+	}
 }
 
 // itemLines returns the lines of the items of a block, with their line ends.

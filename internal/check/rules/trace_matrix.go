@@ -117,9 +117,12 @@ func matrixMissingRows(p *check.Pass, rows []*corpus.Trace) {
 }
 
 func traceMatrixMismatch(p *check.Pass, rows []*corpus.Trace) {
+	compared := map[*corpus.Principle]int{} // hostile input repeats a row, and makes each comparison long
 	for _, row := range rows {
-		if len(row.Cores) > 0 {
-			p.Report(matrixMismatch(row, row.Principle()))
+		principle := row.Principle()
+		compared[principle]++
+		if len(row.Cores) > 0 && compared[principle] <= maxDuplicates {
+			p.Report(matrixMismatch(row, principle))
 		}
 	}
 }

@@ -249,6 +249,16 @@ func hostileInputs() map[string]func(size int) map[string]string {
 	out["citations of a long title"] = func(size int) map[string]string {
 		return map[string]string{"domains/b/first-principles.md": "# B\n\n### P1. " + strings.Repeat("word ", size/10) + "\n\n" + strings.Repeat("A wait has an end (P1 says so).\n\n", size/66)}
 	}
+	for name, text := range map[string][2]string{
+		"rows of the matrix":     {"## A\n\n| P | C | Why |\n|-|-|-|\n", "| P1 Waits End | C1 | Because it must |\n"},
+		"tables of the matrix":   {"", "## The waits of A (P1)\n\n| P | C | Why |\n|-|-|-|\n| P1 | C1 | It must |\n\n"},
+		"heading with citations": {"## ", "and a wait of A (P1) "},
+	} {
+		out[name] = func(size int) map[string]string {
+			matrix := "# Matrix\n\n" + text[0] + strings.Repeat(text[1], size/len(text[1]))
+			return withPrinciples(map[string]string{"matrix/principles-matrix.md": matrix})
+		}
+	}
 	out["baseline"] = func(size int) map[string]string {
 		var b strings.Builder
 		for i := 0; b.Len() < size; i++ {
