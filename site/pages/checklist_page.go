@@ -137,7 +137,8 @@ func (s *builder) principleCheck(v *reviewPage, p *review.Principle) check {
 	out.Source = s.checkSource(d, p.TitleSpan.Start)
 	out.Lead = textWithCode(p.Lead.Text, p.Lead.Code)
 	if p.Lead.Continuation.Len() > 0 {
-		out.Continuation = v.hold(s.part(d, p.Lead.Continuation, v.url))
+		out.Continuation = s.part(d, p.Lead.Continuation, v.url)
+		v.allowDiagramsIn(out.Continuation)
 	}
 	return out
 }

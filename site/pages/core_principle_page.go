@@ -38,7 +38,8 @@ func (s *builder) core(core *corpus.Core) view {
 		v.Question = catalog.UpperFirst(strings.TrimPrefix(b.Prose.Text, "Test: "))
 		statement.End = b.Span.Start
 	}
-	v.Text = v.hold(s.part(core.Document, statement, url))
+	v.Text = s.part(core.Document, statement, url)
+	v.allowDiagramsIn(v.Text)
 	s.derivedRules(v, core, url)
 	return v
 }

@@ -80,10 +80,12 @@ func (s *builder) document(d *corpus.Document) view {
 		v.RowFilter = filterOf(d, v.Root)
 	}
 	if v.Guides != nil || v.RowFilter != nil {
-		v.Introduction = v.hold(introduction)
+		v.Introduction = introduction
+		v.allowDiagramsIn(v.Introduction)
 		introduction = ""
 	}
-	v.Text = v.hold(introduction + sections)
+	v.Text = introduction + sections
+	v.allowDiagramsIn(v.Text)
 	v.Origin = s.originOf(d)
 	v.LinkedFrom = s.linkedFrom(d, url)
 	v.Rules = s.rulesLink(d, url)

@@ -107,7 +107,8 @@ func (s *builder) homeText(p *homePage, d *corpus.Document) {
 	p.ID, p.CustomID = s.renderable(d).TitleIDs()
 	title, untitled := markdown.TitleSection(d.Document, s.DocumentTitle(d))
 	p.TitleInText = title == nil && !untitled
-	p.Text = p.hold(s.articleOf(d, routes.HomePage))
+	p.Text = s.articleOf(d, routes.HomePage)
+	p.allowDiagramsIn(p.Text)
 	p.Findings = s.findingsWithin(d, source.Span{End: len(d.File.Text)}, "")
 	p.Twin = routes.Relative(routes.HomePage, s.Routes.Markdown(d), "")
 }

@@ -152,12 +152,11 @@ const (
 		"base-uri 'none'; form-action 'self'"
 )
 
-// hold returns text unchanged, and relaxes the page's policy if the text contains a diagram.
-func (f *frame) hold(text template.HTML) template.HTML {
+// allowDiagramsIn relaxes the page's Content Security Policy if a text of the page contains a diagram.
+func (f *frame) allowDiagramsIn(text template.HTML) {
 	if strings.Contains(string(text), `<figure class="code diagram"`) {
 		f.Policy = diagramPolicy
 	}
-	return text
 }
 
 // The entries of the top bar.

@@ -64,7 +64,8 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 		v.Because = s.coreLinks(p, url)
 	}
 	v.Origin = s.originOf(p.Document)
-	v.Text = v.hold(s.statement(p, url))
+	v.Text = s.statement(p, url)
+	v.allowDiagramsIn(v.Text)
 	v.Keeps = s.applyingSections(p, url)
 	v.Breaks = xslices.Map(s.ViolationsOf(p), func(v *catalog.Violation) breakRow { return s.breakRow(v, d, url) })
 	v.AppliedBy = s.applyingDocuments(p, url)

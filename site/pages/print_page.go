@@ -33,7 +33,8 @@ func (s *builder) printDomain(d *corpus.Domain) view {
 		placed := s.place(doc, url)
 		placed.forPrint = true
 		text := placed.Chapter(placed, s.DocumentTitle(doc))
-		v.Documents = append(v.Documents, printed{fmt.Sprintf("A-%d", i+1), s.DocumentTitle(doc), v.hold(text)})
+		v.allowDiagramsIn(text)
+		v.Documents = append(v.Documents, printed{fmt.Sprintf("A-%d", i+1), s.DocumentTitle(doc), text})
 	}
 	return v
 }
