@@ -156,3 +156,23 @@ func TestWithDestinations(t *testing.T) {
 		}
 	}
 }
+
+// FuzzWithoutHiddenText checks that a second pass finds nothing.
+func FuzzWithoutHiddenText(f *testing.F) {
+	f.Add("---\na: b # c\n---\n> - [a](b 'c') <!-- d --> <i hidden>e</i>[^f]\n\n[^f]: <b g=h>\n\n| a |\n|-|\n| b | c |\n")
+	f.Add("<div hidden>\n\n```a b\n$%c$\n```\n\n</div><video>a</video><?b?>\n\n[a]: # (b)\n\n\t![c][a] <a href=b>")
+	f.Fuzz(func(t *testing.T, text string) {
+		for _, name := range []string{"a.md", "a.mdx"} {
+			d := Bytes(name, []byte(text))
+			d.UnseenTexts()
+			d.WithDestinations(func(old string) (string, bool) { return "a"[:len(old)%2], true })
+			once, err := d.WithoutHiddenText(false)
+			if err != nil {
+				continue
+			}
+			if twice, err := Bytes(name, []byte(once)).WithoutHiddenText(false); twice != once {
+				t.Errorf("%q became %q, and then %q, %v", text, once, twice, err)
+			}
+		}
+	})
+}
