@@ -33,6 +33,8 @@ type revision struct {
 	files map[string]string
 	// domains are the domains of both revisions, by their current names.
 	domains map[string]*corpus.Domain
+	// scopedDocuments has the documents that both revisions have, for each domain whose documents have their own paths.
+	scopedDocuments map[string][]string
 	// lock is nil unless both revisions import the same domains from the same commit.
 	lock *lockfile.Lock
 	// ignoredLinks are links to missing files that git ignores only since the change.
@@ -61,10 +63,16 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	current.dated = base.dated
 	base.domains = map[string]*corpus.Domain{}
 	current.domains = map[string]*corpus.Domain{}
+	base.scopedDocuments = map[string][]string{}
+	current.scopedDocuments = base.scopedDocuments
 	for _, old := range before.Domains {
 		if d := after.CurrentDomain(before.DomainKey(old)); d != nil {
 			base.domains[after.DomainKey(d)] = old
 			current.domains[after.DomainKey(d)] = d
+			isConfigured := len(before.ConfiguredPaths(old))+len(after.ConfiguredPaths(d)) > 0
+			if d.Selected() && len(d.Documents) > 1 && !isConfigured {
+				base.scopedDocuments[after.DomainKey(d)] = sharedDocuments(old, d)
+			}
 		}
 	}
 	if sameImport(before.Import, after.Import) {
@@ -72,6 +80,20 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 		current.lock = after.Import
 	}
 	return base, current
+}
+
+// sharedDocuments returns the paths of the documents that two revisions of a domain have.
+func sharedDocuments(old, now *corpus.Domain) (paths []string) {
+	had := map[string]bool{}
+	for _, d := range old.Documents {
+		had[d.Path] = true
+	}
+	for _, d := range now.Documents {
+		if had[d.Path] {
+			paths = append(paths, d.Path)
+		}
+	}
+	return paths
 }
 
 func sameImport(a, b *lockfile.Lock) bool {
@@ -90,7 +112,7 @@ func describeChecks(r *revision) description {
 		"agent tools":     r.agentTools(),
 	}
 	for name, domain := range r.domains {
-		d["paths of "+name] = r.domainPaths(name, domain)
+		r.addScopes(d, name, domain)
 	}
 	r.addSettings(d)
 	r.addIgnoreComments(d)
@@ -285,16 +307,28 @@ func (r *revision) manifestPhases() *watchedList {
 	return list
 }
 
-// domainPaths lists the globs of the code that reviews check against a domain.
-func (r *revision) domainPaths(name string, domain *corpus.Domain) *watchedList {
-	list := &watchedList{removed: "stops applying %s", place: rules.AtSetting(r.current.Config, "paths", "")}
-	globs := r.corpus.Scope(domain)
-	// Findings in imported files are hidden, so those stay at the setting.
-	declared, _ := domain.First.DeclaredPaths()
-	if slices.Equal(globs, declared) && !domain.First.Imported() {
-		list.place = rules.AtFile(r.current, domain.First.Path)
+// addScopes lists the globs of the code that reviews check against a domain, or against each of its documents.
+func (r *revision) addScopes(d description, name string, domain *corpus.Domain) {
+	documents := r.scopedDocuments[name]
+	if len(documents) == 0 {
+		d["paths of "+name] = r.scopeList("the domain "+rules.InQuotes(name), domain.First, r.corpus.Scope(domain))
+		return
 	}
-	subject := "the domain " + rules.InQuotes(name) + " to "
+	scopes := r.corpus.DocumentScopes(domain)
+	for _, path := range documents {
+		d["paths of "+name+" "+path] = r.scopeList(rules.InQuotes(path), r.corpus.Document(path), scopes[path])
+	}
+}
+
+// scopeList returns the list for the globs of a subject. The document may declare them.
+func (r *revision) scopeList(subject string, document *corpus.Document, globs []string) *watchedList {
+	list := &watchedList{removed: "stops applying %s", place: rules.AtSetting(r.current.Config, "paths", "")}
+	// Findings in imported files are hidden, so those stay at the setting.
+	declared, _ := document.DeclaredPaths()
+	if slices.Equal(globs, declared) && !document.Imported() {
+		list.place = rules.AtFile(r.current, document.Path)
+	}
+	subject += " to "
 	list.includesAll = len(globs) == 0 || slices.Contains(globs, "**")
 	if list.includesAll {
 		list.add("**", subject+"all source files", nil)
