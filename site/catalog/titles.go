@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"atelier/internal/base/plaintext"
@@ -60,11 +61,21 @@ func Summary(d *corpus.Document) string {
 		if b.Section != nil && b.Section.Level > 1 {
 			break
 		}
-		if b.Kind == parse.ParagraphBlock && b.Quote == 0 && b.Item == nil && b.Prose.Text != "" {
+		if b.Kind == parse.ParagraphBlock && b.Quote == 0 && b.Item == nil && b.Prose.Text != "" && !isMetadata(b) {
 			return Brief(b.Prose.Text[:b.Prose.Sentence(0).End])
 		}
 	}
 	return ""
+}
+
+// isMetadata reports whether a paragraph starts with a bold label, as in "**Version:** 1.2".
+func isMetadata(b *parse.Block) bool {
+	return slices.ContainsFunc(b.Prose.Inlines, func(in parse.Inline) bool {
+		if in.Kind != parse.StrongText || in.Start > 0 {
+			return false
+		}
+		return strings.HasSuffix(b.Prose.Text[:in.End], ":") || strings.HasPrefix(b.Prose.Text[in.End:], ":")
+	})
 }
 
 // PatternName turns the id of an anti-pattern into a name, without the domain prefix.

@@ -60,7 +60,7 @@ func TestDensePrincipleIsDividedWithoutChangingAWord(t *testing.T) {
 func TestSiteWithoutCoresClaimsNoReasons(t *testing.T) {
 	files := Build(t, Archive("-- domains/tide/first-principles.md --\n# Tide\n\nThe sea moves. So do charts.\n\n"+
 		"### P1. One Datum\nName the datum of each depth.\n"+
-		"-- domains/quay/first-principles.md --\n# Quay\n\n### P1. Two Lines\nTie each ship twice.\n"))
+		"-- domains/quay/first-principles.md --\n# Quay\n\n**Owner:** Port office.\n\n### P1. Two Lines\nTie each ship twice.\n"))
 	Crawl(t, files, "")
 	wantHTML(t, files, "domains.html", "Tide</a>\n<p>The sea moves.</p>", "Quay</a>\n<p>1 principle</p>")
 	for _, page := range []string{"index.html", "domains.html", "domains/tide/p1.html"} {
