@@ -232,3 +232,6 @@ func (c *Corpus) AntiPatternOf(v *Violation) string {
 
 // IsAntiPattern reports whether the violation is a row of the register with a plain name.
 func (v *Violation) IsAntiPattern() bool { return v.Document.antiPatternTables[v.Row.Table] != nil }
+
+// ListsAntiPatterns reports whether the document has a register of anti-patterns, with or without ids.
+func (d *Document) ListsAntiPatterns() bool { return d.antiPatternTables != nil }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/matrix"
 	"atelier/site/catalog"
@@ -254,12 +255,14 @@ func (s *builder) docsURL() string {
 	return ""
 }
 
-// antiPatternsURL returns the page of the first register of anti-patterns, or "".
-func (s *builder) antiPatternsURL() string {
-	if len(s.Corpus.AntiPatterns) == 0 {
+// findAntiPatterns returns the page of the first register of anti-patterns, or "". An imported one comes last.
+func (s *plan) findAntiPatterns() string {
+	registers := xslices.Filter(s.Corpus.Documents, (*corpus.Document).ListsAntiPatterns)
+	if len(registers) == 0 {
 		return ""
 	}
-	return s.DocumentURL(s.Corpus.AntiPatterns[0].Document)
+	local := slices.IndexFunc(registers, func(d *corpus.Document) bool { return !d.Imported() })
+	return s.DocumentURL(registers[max(0, local)])
 }
 
 // decisionsURL returns the page of the first register of decisions, or "".

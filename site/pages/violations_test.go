@@ -40,3 +40,14 @@ func TestViolationBreachesAPrincipleByItsPath(t *testing.T) {
 		}
 	}
 }
+
+func TestAntiPatternsWithoutIDsAndGuidesAreOnThePrinciplePage(t *testing.T) {
+	files := Build(t, corpustest.FS(map[string]string{
+		"domains/ferry/first-principles.md": "# Ferry\n\n### P1. Lock\nLock each ramp.\n",
+		"review/anti-patterns.md":           "# Habits\n\n| Anti-pattern | Breaches |\n|---|---|\n| Rope for a bolt | ferry P1 |\n",
+		"languages/go.md":                   "# Go\n\n## Mutexes (ferry P1)\n\n| Violation | Principle |\n|---|---|\n| Copied lock | ferry P1 |\n",
+	}))
+	Crawl(t, files, "")
+	wantHTML(t, files, "domains/ferry/p1.html", ">Anti-patterns</a>", "Rope for a bolt", "Copied lock", ">Mutexes</a>",
+		"review/anti-patterns.html#v-", "languages/go.html#v-")
+}
