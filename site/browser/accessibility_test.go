@@ -159,7 +159,7 @@ func TestAxeOfStates(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	b := openInspected(t, host(t, odd(t)), wide)
-	b.visit("domains/quay/first-principles.html")
+	b.visit("domains/quay/p1.html")
 	b.openSearch()
 	b.press("datum")
 	b.await(answers + `.length > 2`)

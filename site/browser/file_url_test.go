@@ -45,7 +45,7 @@ func TestFromDisk(t *testing.T) {
 	b.write("tide-floating-datum")
 	b.await(answers + `[0]?.href.endsWith("#tide-floating-datum")`)
 
-	b.visit("domains/quay/first-principles.html")
+	b.visit("domains/quay/p1.html")
 	b.focusByTab(reference)
 	b.await(card + `?.textContent.includes("Heights are Measured from One Datum")`)
 

@@ -11,7 +11,7 @@ import (
 
 const (
 	card      = `document.querySelector(".card")`
-	reference = `article a.ref[href="../tide/p1.html"]`
+	reference = `main a.ref[href="../tide/p1.html"]`
 )
 
 // point moves the mouse to the center of the first element that matches a selector.
@@ -32,7 +32,7 @@ func TestCardOnHover(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	b := open(t, host(t, odd(t)), wide)
-	b.visit("domains/quay/first-principles.html")
+	b.visit("domains/quay/p1.html")
 	b.point(reference)
 	b.await(card + `?.textContent.includes("Heights are Measured from One Datum")`)
 	b.check("it states the rule", card+`.textContent.includes("A height without its datum is a number.")`)
@@ -55,7 +55,7 @@ func TestCardOnFocus(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	b := open(t, host(t, odd(t)), narrow)
-	b.visit("domains/quay/first-principles.html")
+	b.visit("domains/quay/p1.html")
 	b.focusByTab(reference)
 	b.await(card + `?.textContent.includes("Heights are Measured from One Datum")`)
 	b.notSideways("the page with a card")

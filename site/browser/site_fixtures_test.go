@@ -152,7 +152,7 @@ func TestKinds(t *testing.T) {
 		if len(odd(t).kinds[kind]) == 0 {
 			t.Errorf("testdata/odd.txtar has no page of the kind %q: add one", kind)
 		}
-		if len(own(t).kinds[kind]) == 0 {
+		if len(own(t).kinds[kind]) == 0 && kind != "redirect" { // it has no aliases
 			t.Errorf("the corpus of this repository has no page of the kind %q", kind)
 		}
 	}
