@@ -171,6 +171,8 @@ func (s *builder) inDomain(v *documentPage, d *corpus.Document, url string) {
 	v.Crumbs[0] = row{Text: "Domains", URL: routes.Relative(url, s.domainsURL(), "")}
 	if s.onlyDomain() != nil {
 		v.Crumbs[0].Text = s.Title
+	} else {
+		v.Title += " · Domains" // another document can have the name of a domain
 	}
 	v.Guides = s.guideRows(d.Domain, url)
 }
