@@ -218,9 +218,6 @@ func (c *Corpus) readManifest() {
 	if doc == nil || c.Config.Manifest == "" {
 		return
 	}
-	if hasFormerNames(doc) && len(doc.TablesOf(FormerNamesSchema)) == len(doc.Tables) {
-		return
-	}
 	m := &Manifest{
 		Document:       doc,
 		byPath:         map[string]*ManifestRow{},
@@ -229,8 +226,11 @@ func (c *Corpus) readManifest() {
 		folders:        map[string]bool{},
 		plannedDomains: map[string]bool{},
 	}
-	c.Manifest = m
 	m.readNames(c)
+	if len(m.Names) == 0 && hasFormerNames(doc) && len(doc.TablesOf(FormerNamesSchema)) == len(doc.Tables) {
+		return
+	}
+	c.Manifest = m
 	m.chooseRows()
 	for _, t := range doc.TablesOf("acknowledgement") {
 		for _, row := range t.Rows {

@@ -63,7 +63,7 @@ func (c *Corpus) namesInRow(row *parse.Row) []*ManifestRow {
 		r := c.nameAt(cell, parse.Range{End: len(cell.Prose.Text)})
 		if r == nil {
 			if folder == "" {
-				folder = c.folderNamed(cell)
+				folder = c.folderNamed(strings.TrimSpace(cell.Prose.Text))
 			}
 			continue
 		}
@@ -78,9 +78,7 @@ func (c *Corpus) namesInRow(row *parse.Row) []*ManifestRow {
 		}
 		names = append(names, r)
 	}
-	for _, r := range names {
-		r.readColumns(row)
-	}
+	readColumns(row, names)
 	return names
 }
 
@@ -101,34 +99,43 @@ func nameCells(row *parse.Row) []*parse.Block {
 	return cells
 }
 
-// readColumns reads the optional columns of a table row.
-func (r *ManifestRow) readColumns(row *parse.Row) {
-	text := func(cell *parse.Block) string {
-		if cell == nil {
-			return ""
+// readColumns gives the names in a table row the values of its optional columns.
+func readColumns(row *parse.Row, names []*ManifestRow) {
+	column := func(name string) (*parse.Block, string) {
+		if cell := row.Cell(name); cell != nil {
+			return cell, strings.TrimSpace(cell.Prose.Text)
 		}
-		return strings.TrimSpace(cell.Prose.Text)
+		return nil, ""
 	}
-	r.Span = row.Span
-	if title := row.Cell("title"); r.IsSubject && title != r.Block {
-		r.TitleCell = title
-		r.Title = text(title)
+	titleCell, title := column("title")
+	sinceCell, sinceText := column("since")
+	since, dated := ParseSince(sinceText)
+	if !dated {
+		since = Since{}
 	}
-	r.SinceCell = row.Cell("since")
-	r.SinceText = text(r.SinceCell)
-	if since, ok := ParseSince(r.SinceText); ok {
+	if IsDash(sinceText) {
+		since = afterAll
+		dated = true
+	}
+	statusCell, status := column("status")
+	status = strings.ToLower(status)
+	if strings.IndexAny(status, "✓✔✅☑") == 0 {
+		status = StatusComplete
+	}
+	for _, r := range names {
+		r.Span = row.Span
+		if r.IsSubject && titleCell != r.Block {
+			r.TitleCell = titleCell
+			r.Title = title
+		}
+		r.SinceCell = sinceCell
+		r.SinceText = sinceText
 		r.Since = since
-		r.dated = true
-	} else if IsDash(r.SinceText) {
-		r.Since = afterAll
-		r.dated = true
+		r.dated = dated
+		r.StatusCell = statusCell
+		r.Status = status
+		r.Planned = status == "planned"
 	}
-	r.StatusCell = row.Cell("status")
-	r.Status = strings.ToLower(text(r.StatusCell))
-	if strings.IndexAny(r.Status, "✓✔✅☑") == 0 {
-		r.Status = StatusComplete
-	}
-	r.Planned = r.Status == "planned"
 }
 
 // nameAt returns the document that a range of a block names, or nil. A path doesn't have to exist.
@@ -153,7 +160,7 @@ func (c *Corpus) nameAt(b *parse.Block, at parse.Range) *ManifestRow {
 		r.Form = ByDomain
 		return r
 	}
-	if r.Path == "" && c.folderNamed(b) == "" && (r.InPathColumn() || c.looksLikePath(text)) {
+	if r.Path == "" && c.folderNamed(text) == "" && (r.InPathColumn() || c.looksLikePath(text)) {
 		r.Path = DocumentPath(text)
 		if strings.HasSuffix(text, "/") {
 			r.Path = config.PrinciplesOf(path.Clean(text))
@@ -224,9 +231,8 @@ func (c *Corpus) looksLikePath(text string) bool {
 	return rest != "" && slices.Contains(c.roots, root) && isMarkdown && !strings.ContainsAny(text, " ,*{<…")
 }
 
-// folderNamed returns the existing folder whose path is the whole text of a block, or "".
-func (c *Corpus) folderNamed(b *parse.Block) string {
-	text := strings.TrimSpace(b.Prose.Text)
+// folderNamed returns the existing folder whose path is a text with a slash, or "".
+func (c *Corpus) folderNamed(text string) string {
 	if _, isFolder, _ := c.tree.Find(path.Clean(text)); !isFolder || !strings.Contains(text, "/") {
 		return ""
 	}

@@ -18,8 +18,9 @@ func (p *Plan) rewriteListedName(row *corpus.ManifestRow) {
 	name := row.NameText()
 	switch {
 	case row.Form == corpus.ByDomain:
-		if d := p.corpus.Document(row.Path).Domain; d != nil && strings.EqualFold(name, d.Short) {
-			p.replace(file, row.NameSpan(), spellLike(name, p.newDomainName(d)))
+		folder := strings.TrimSuffix(name, "/")
+		if d := p.corpus.Document(row.Path).Domain; d != nil && strings.EqualFold(folder, d.Short) {
+			p.replace(file, row.NameSpan(), spellLike(name, p.newDomainName(d))+name[len(folder):])
 		}
 	case row.Form == corpus.ByFileName && !strings.Contains(name, "/"):
 		now := strings.TrimPrefix(moved, p.newPath(path.Dir(row.Path))+"/")
