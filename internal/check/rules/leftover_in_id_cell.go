@@ -34,6 +34,9 @@ func formatLeftover(p *check.Pass, d *corpus.Document) {
 				if cell == nil || len(d.SelectedCitedIn(cell)) > 0 {
 					continue
 				}
+				if v := d.ViolationRowAt(row.Span.Start); v != nil && d.Domain == nil && hasUnknownNumber(v) {
+					continue // as above, the title is unknown
+				}
 				reportLeftover(p, d, cell, column.Type)
 			}
 		}
@@ -49,6 +52,11 @@ func formatLeftover(p *check.Pass, d *corpus.Document) {
 	for _, r := range d.Relations {
 		p.Report(leftover(d, r.Document.Block, corpus.Breached))
 	}
+}
+
+// hasUnknownNumber reports whether a violation names a principle whose domain isn't known.
+func hasUnknownNumber(v *corpus.Violation) bool {
+	return slices.ContainsFunc(v.Principles, func(m *parse.Mention) bool { return v.Document.Reference(m) == nil })
 }
 
 func reportLeftover(p *check.Pass, d *corpus.Document, cell *parse.Block, kind corpus.Type) {

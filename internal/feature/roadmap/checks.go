@@ -40,7 +40,7 @@ var Checks = check.Catalog{
 			Name:     "roadmap/unknown-phase",
 			Summary:  "the manifest names a phase that isn't in the roadmap",
 			Severity: diag.Error,
-			Tier:     diag.TierLast,
+			Tier:     diag.TierLinks, // it explains findings about the order
 			Corpus:   roadmapUnknownPhase,
 		},
 		{
