@@ -54,8 +54,8 @@ Every wait ends.
 
 | Anti-pattern | Summary | Breaches |
 |---|---|---|
-| in-a | Taken by a group | a P1 |
-| d-001 | Taken by a decision | a P1 |
+| ` + "`in-a`" + ` | Taken by a group | a P1 |
+| ` + "`d-001`" + ` | Taken by a decision | a P1 |
 | ../../../a | Out of the folder | a P1 |
 | A-main | Taken by the page | a P1 |
 | "><img src=x> | Ends an attribute | a P1 |
