@@ -5,6 +5,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"atelier/internal/base/repourl"
 	"atelier/site"
 	. "atelier/site/sitetest"
 )
@@ -35,7 +36,7 @@ x
 			"https://example.org/team/a/blob/HEAD/sub/.github/ci.yml",
 		},
 	} {
-		files := BuildWith(t, fsys, site.Options{Repository: repository, Folder: "sub/"})
+		files := BuildWith(t, fsys, site.Options{Repository: repourl.Repository(repository), Folder: "sub/"})
 		page := PageOf(t, files, "domains/a/p1.html")
 		var got []string
 		for _, p := range Find(page, "p", "", "") {

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/repourl"
 	"atelier/internal/corpus"
 	"atelier/site/catalog"
 	"atelier/site/highlight"
@@ -27,9 +28,10 @@ type Options struct {
 	Findings []*diag.Diagnostic
 	// URL is the public URL of the site, or "". Canonical links and the sitemap need it.
 	URL string
-	// Repository is the web URL of the repository, or "". Folder is the path of the corpus in the repository, and
-	// is empty or ends with "/".
-	Repository, Folder string
+	// Repository is the web URL of the repository, or "".
+	Repository repourl.Repository
+	// Folder is the path of the corpus in the repository, and is empty or ends with "/".
+	Folder string
 	// Changes has the last known change of each document, by path.
 	Changes map[string]Change
 	// Synonyms maps search terms to additional synonyms.

@@ -9,6 +9,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/git"
+	"atelier/internal/base/repourl"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
@@ -174,6 +175,16 @@ func (s *Snapshot) repository(ctx context.Context, what string) (*git.Repository
 		return nil, fmt.Errorf("%s needs a git repository and the git program: %w", what, err)
 	}
 	return repository, nil
+}
+
+// Origin returns the web URL of the remote "origin" of the corpus, or "". It differs from clone to clone, so
+// findings and generated files must not use it.
+func (w *Workspace) Origin(ctx context.Context) repourl.Repository {
+	repository, err := git.Open(ctx, w.dir)
+	if err != nil {
+		return ""
+	}
+	return repository.Origin(ctx)
 }
 
 // treeAt returns the files of the corpus at a commit.

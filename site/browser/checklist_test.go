@@ -239,7 +239,7 @@ func TestChecklistCopiesComments(t *testing.T) {
 	const (
 		row  = "domains/lock/p1.html#v-both-gates"
 		rule = "domains/lock/p1.html"
-		file = "https://example.org/team/rules/blob/HEAD/domains/lock/first-principles.md?plain=1"
+		file = "https://example.org/team/rules/blob/HEAD/domains/lock/first-principles.md?plain=1&display=source"
 	)
 	tests := []struct {
 		name      string

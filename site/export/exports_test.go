@@ -50,7 +50,7 @@ func TestPublishing(t *testing.T) {
 	}
 	files := BuildWith(t, Archive(Large), options)
 	waits := PageOf(t, files, "domains/other/waits.html")
-	for _, want := range []string{"https://example.org/o/r/blob/HEAD/docs/domains/other/waits.md", "https://example.org/o/r/edit/HEAD/docs/domains/other/waits.md", "https://example.org/o/r/commit/abc"} {
+	for _, want := range []string{"https://example.org/o/r/blob/HEAD/docs/domains/other/waits.md", "https://example.org/o/r/commit/abc"} {
 		if len(Find(waits, "a", "href", want)) != 1 {
 			t.Errorf("no link to %s", want)
 		}

@@ -159,8 +159,8 @@ func (s *builder) newCheck(v *reviewPage, title template.HTML, mistakes review.M
 func (s *builder) checkSource(d *corpus.Document, offset int) checkSource {
 	line := d.File.Line(offset)
 	out := checkSource{Place: fmt.Sprintf("%s:%d", d.Path, line)}
-	if file := s.repositoryURL("blob", d.Path); file != "" && s.URL == "" {
-		out.URL = fmt.Sprintf("%s?plain=1#L%d", file, line)
+	if s.URL == "" {
+		out.URL = s.options.Repository.Line(s.repositoryPath(d.Path), line)
 	}
 	return out
 }

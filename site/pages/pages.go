@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/repourl"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -24,9 +25,10 @@ import (
 
 // Options configure the pages of a site.
 type Options struct {
-	// Repository is the web URL of the repository, or "". Folder is the path of the corpus in the repository, and
-	// is empty or ends with "/".
-	Repository, Folder string
+	// Repository is the web URL of the repository, or "".
+	Repository repourl.Repository
+	// Folder is the path of the corpus in the repository, and is empty or ends with "/".
+	Folder string
 	// Highlighter colors code. It may be nil.
 	Highlighter *highlight.Highlighter
 }

@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"atelier/internal/base/repourl"
 )
 
 // ErrNoGit means that the git program is missing.
@@ -151,6 +153,16 @@ func (r *Repository) Commit(ctx context.Context, rev string) (string, error) {
 		return "", fmt.Errorf("there is no revision %q: the repository has no commits yet", rev)
 	}
 	return "", fmt.Errorf("there is no revision %q", rev)
+}
+
+// Origin returns the web URL of the remote "origin", or "" if there is none. The remote itself may contain a
+// token, so it never leaves this method.
+func (r *Repository) Origin(ctx context.Context) repourl.Repository {
+	out, err := r.run(ctx, "remote", "get-url", "origin")
+	if err != nil {
+		return ""
+	}
+	return repourl.FromRemote(strings.TrimSpace(string(out)))
 }
 
 // shallow reports whether the clone lacks a part of the history.

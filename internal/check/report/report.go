@@ -76,6 +76,8 @@ type Options struct {
 	NoLimit bool
 	// Infos includes infos in the formats for people.
 	Infos bool
+	// ErrorsOnly leaves warnings and infos out of the formats for people.
+	ErrorsOnly bool
 }
 
 // forPeople returns the findings outside the baseline with the errors last, so that they stay on the screen.
@@ -86,6 +88,7 @@ func (f *Findings) forPeople(o Options) []*diag.Diagnostic {
 		switch {
 		case d.Severity == diag.Error:
 			errors = append(errors, d)
+		case o.ErrorsOnly:
 		case d.Severity != diag.Info || o.Infos:
 			others = append(others, d)
 		}

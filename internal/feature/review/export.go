@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"atelier/internal/base/repourl"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/site/routes"
@@ -48,11 +49,16 @@ func FileLinks(folder string) Links {
 	}
 }
 
-// RepositoryLinks links to the documents on the default branch of the repository at a URL. The folder is as for
-// [FileLinks], from the root of the repository.
-func RepositoryLinks(repository, folder string) Links {
-	file := FileLinks(folder)
-	return func(p *corpus.Principle) string { return strings.TrimSuffix(repository, "/") + "/blob/HEAD/" + file(p) }
+// RepositoryLinks links to the documents on the default branch of a repository. The folder is as for [FileLinks],
+// from the top of the repository. If the repository is "", so are the links, which only the format "github" allows.
+func RepositoryLinks(repository repourl.Repository, folder string) Links {
+	return func(p *corpus.Principle) string {
+		file := repository.File(folder + p.Document.Path)
+		if file == "" || p.Section.Anchor == "" {
+			return file
+		}
+		return file + "#" + p.Section.Anchor
+	}
 }
 
 // SiteLinks links to the pages of a corpus's site at a URL.

@@ -129,7 +129,11 @@ func (w *pullRequestWriter) principle(p Principle) {
 	}
 	w.room.leads--
 	w.room.principles--
-	w.WriteString(task + w.summary(&p, w.link(p.Label(), w.links(p.Principle))) + "\n")
+	citation := w.text(p.Label())
+	if url := w.links(p.Principle); url != "" {
+		citation = w.link(p.Label(), url)
+	}
+	w.WriteString(task + w.summary(&p, citation) + "\n")
 	for _, line := range w.continuation(&p) {
 		w.WriteString("  " + line + "\n")
 	}

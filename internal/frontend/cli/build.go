@@ -3,11 +3,13 @@ package cli
 import (
 	"context"
 	"errors"
+	"io"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"atelier/internal/base/term"
+	"atelier/internal/check/report"
 	"atelier/internal/frontend/publish"
 	"atelier/internal/workspace"
 )
@@ -36,7 +38,7 @@ If you serve the site from a subdirectory, such as example.org/principles/, set
 		RunE:        runE(o.run),
 	}
 	c.Flags().StringVarP(&o.Dir, "output", "o", "", "write the site to `DIR` (default: _site in the corpus root)")
-	c.Flags().BoolVar(&o.Strict, "strict", false, "if the corpus has errors, build nothing and exit with 1")
+	c.Flags().BoolVar(&o.Strict, "strict", false, "if the corpus has errors, print them and build nothing")
 	c.Flags().BoolVar(&o.ShowFindings, "findings", false, "show the findings of atelier check on the pages")
 	c.Flags().StringVar(&o.URL, "site-url", "",
 		"public `URL` of the site, for the 404 page, sitemap.xml, and canonical links "+
@@ -63,11 +65,22 @@ func (o *buildOptions) run(ctx context.Context, _ []string) error {
 		o.note("cannot read the change history: %v", result.HistoryErr)
 	}
 	if errors.Is(err, publish.ErrCorpusHasErrors) {
-		return failWithFindings("the corpus has errors, and --strict is set; nothing was written")
+		return o.failWithErrors(result.Findings)
 	}
 	if err != nil {
 		return err
 	}
 	o.note("%d files; open %s", result.Files, filepath.Join(result.Dir, "index.html"))
 	return nil
+}
+
+// failWithErrors prints the errors that stop a strict build.
+func (o *buildOptions) failWithErrors(findings *report.Findings) error {
+	options := report.Options{Color: o.useColor(), Wrap: o.env.stdoutTTY, ErrorsOnly: true}
+	write := func(w io.Writer) error { return report.Write(w, "text", findings, options) }
+	if err := o.env.out.Encode("text", write); err != nil {
+		return err
+	}
+	o.note("%s", report.Summary(findings))
+	return failWithFindings("the corpus has errors, and --strict is set; nothing was written")
 }

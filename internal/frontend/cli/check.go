@@ -36,13 +36,14 @@ func newCheck(a *app) *cobra.Command {
 always reads the whole corpus, because documents refer to each other. To report
 only on some files or folders, add their paths.
 
-Findings go to stdout, and the summary goes to stderr.`,
+Findings go to stdout, and the summary goes to stderr. On GitHub Actions, the
+format text also adds annotations and a step summary.`,
 		Example: `  atelier check
   atelier check domains/messaging              # report findings in one folder
   atelier check --fix                          # apply safe fixes
   atelier check --since origin/main            # report only new findings
   atelier check --select link --fail-on warning
-  atelier check --format github --output sarif=findings.sarif`,
+  atelier check --output sarif=findings.sarif`,
 		Annotations: map[string]string{exitOne: "findings at or above --fail-on, or more warnings than --max-warnings"},
 		PreRunE:     requireValues("since", "baseline", "select", "ignore"),
 		RunE:        runE(o.run),
@@ -94,7 +95,7 @@ func (o *checkOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	prefix := s.Workspace().RepositoryPrefix()
-	o.Shown = func(d *diag.Diagnostic) bool { return len(outputs) > 0 || o.prints(d) }
+	o.Shown = func(d *diag.Diagnostic) bool { return len(outputs) > 0 || o.annotates() || o.prints(d) }
 	findings, err := o.checkOrFix(ctx, s)
 	if err != nil {
 		return err

@@ -71,6 +71,14 @@ func (o *checkOptions) write(findings *report.Findings, outputs []outputFile, pr
 	if err := stream.Send(o.format, text.Bytes()); err != nil {
 		return err
 	}
+	formats := append(formatsOf(outputs), o.format)
+	if o.annotates() {
+		annotate := func(w io.Writer) error { return report.Write(w, "github", findings, options) }
+		if err := stream.Encode("github", annotate); err != nil {
+			return err
+		}
+		formats = append(formats, "github")
+	}
 	for _, output := range outputs {
 		write := func(w io.Writer) error {
 			return report.Write(w, output.format, findings, report.Options{Prefix: prefix, Infos: infos})
@@ -79,7 +87,6 @@ func (o *checkOptions) write(findings *report.Findings, outputs []outputFile, pr
 			return err
 		}
 	}
-	formats := append(formatsOf(outputs), o.format)
 	if warning := report.SARIFWarning(findings); warning != "" && slices.Contains(formats, "sarif") {
 		o.warn("%s", warning)
 	}
@@ -100,6 +107,13 @@ func (o *checkOptions) write(findings *report.Findings, outputs []outputFile, pr
 		o.note("%s", summary)
 	}
 	return nil
+}
+
+// annotates reports whether annotations for GitHub follow the text report. The runner of Gitea also sets
+// GITHUB_ACTIONS, but shows annotations as raw commands.
+func (o *checkOptions) annotates() bool {
+	onGitHub := o.env.getenv("GITHUB_ACTIONS") != "" && o.env.getenv("GITEA_ACTIONS") == ""
+	return onGitHub && o.format == "text" && !o.statistics && !o.dryRun
 }
 
 // countFixable returns the number of findings that --fix corrects.

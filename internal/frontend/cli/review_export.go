@@ -12,6 +12,7 @@ import (
 
 	"atelier/internal/base/git"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/repourl"
 	"atelier/internal/feature/review"
 	"atelier/internal/workspace"
 )
@@ -32,7 +33,9 @@ func newReviewExport(a *app) *cobra.Command {
 its exceptions, and the violations to look for.
 
 For a change, use --since or --paths-from. The domains whose paths match come
-first. Those that apply to all code follow without their violations.`,
+first. Those that apply to all code follow without their violations.
+
+For a pull request on GitHub, GitLab, or Gitea, use --format github.`,
 		Example: `  atelier review export --domain messaging
   atelier review export --principle messaging/P6 --format json
   atelier review export --document domains/messaging/queues.md -o queues.md
@@ -86,7 +89,7 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 	case o.format == "json" || o.format == "csv": // Markdown says it itself
 		o.note("no principle applies to the changed files")
 	}
-	export := review.Export{Checklist: list, Link: o.links(s)}
+	export := review.Export{Checklist: list, Link: o.links(ctx, s)}
 	if site := s.Corpus().Config.Site.BaseURL; site != "" && list.Change != nil {
 		export.Page = list.PageOnSite(s.Corpus(), site)
 	}
@@ -106,23 +109,23 @@ func (o *reviewExportOptions) changedFiles(ctx context.Context, s *workspace.Sna
 }
 
 // links returns links that work from where the checklist is read.
-func (o *reviewExportOptions) links(s *workspace.Snapshot) review.Links {
+func (o *reviewExportOptions) links(ctx context.Context, s *workspace.Snapshot) review.Links {
 	w := s.Workspace()
 	site := s.Corpus().Config.Site
-	forPullRequest := o.format == "github" && !w.IsRemote()
-	server := o.env.getenv("GITHUB_SERVER_URL")
-	name := o.env.getenv("GITHUB_REPOSITORY")
+	forPullRequest := o.format == "github"
 	switch {
 	case site.Repository != "" && (forPullRequest || w.IsRemote()):
-		return review.RepositoryLinks(site.Repository, w.RepositoryPrefix())
+		return review.RepositoryLinks(repourl.Repository(site.Repository), w.RepositoryPrefix())
 	case site.BaseURL != "" && w.IsRemote():
 		return review.SiteLinks(s.Corpus(), site.BaseURL)
-	case forPullRequest && server != "" && name != "":
-		return review.RepositoryLinks(server+"/"+name, w.RepositoryPrefix())
-	case forPullRequest:
-		return review.RepositoryLinks("..", w.RepositoryPrefix()) // from OWNER/NAME/pull/12
+	case !forPullRequest:
+		return review.FileLinks(w.PrefixFrom(o.output))
 	}
-	return review.FileLinks(w.PrefixFrom(o.output))
+	origin := w.Origin(ctx)
+	if origin == "" {
+		o.note("the list has no links; add the remote origin, or set site.repository")
+	}
+	return review.RepositoryLinks(origin, w.RepositoryPrefix())
 }
 
 // writeExport writes a list to its file, or to stdout.

@@ -11,6 +11,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
+	"atelier/internal/base/repourl"
 	"atelier/internal/base/term"
 	"atelier/internal/check/report"
 	"atelier/internal/workspace"
@@ -42,6 +43,8 @@ type BuildResult struct {
 	Files int
 	// Notes tell the user about problems that didn't stop the build.
 	Notes []string
+	// Findings are set if the build failed with [ErrCorpusHasErrors]. Only the errors have their whole text.
+	Findings *report.Findings
 	// HistoryErr is the reason why pages have no dates, or nil.
 	HistoryErr error
 }
@@ -60,25 +63,25 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 	o.Progress.Begin("checking the corpus")
 	pending := make(chan history, 1)
 	go func() { pending <- readHistory(ctx, s.Workspace().Dir()) }()
-	shown := func(*diag.Diagnostic) bool { return o.ShowFindings }
+	shown := func(d *diag.Diagnostic) bool { return o.ShowFindings || (o.Strict && d.Severity == diag.Error) }
 	findings, err := s.Check(ctx, workspace.CheckOptions{Shown: shown})
 	h := <-pending
 	if err != nil {
 		return result, err
 	}
-	options.Folder = h.folder
-	options.Changes = h.changes
+	h.addTo(&options)
 	result.HistoryErr = h.err
 	found, _ := findings.NotBaselined()
 	if o.ShowFindings {
 		options.Findings = found
 	}
+	if site.Broken(found) && o.Strict {
+		result.Findings = findings
+		return result, ErrCorpusHasErrors
+	}
 	if site.Broken(found) {
 		hint := "to see the errors, run atelier check" + s.Workspace().RootFlag()
 		result.Notes = append(result.Notes, report.Summary(findings)+"; "+hint)
-		if o.Strict {
-			return result, ErrCorpusHasErrors
-		}
 	}
 	result.Notes = append(result.Notes, generatorNotes(s.Corpus().Published())...)
 	options.Highlighter = new(highlight.Highlighter)
@@ -126,7 +129,7 @@ func siteOptions(configured config.Site, url string) (site.Options, error) {
 	return site.Options{
 		Title:      configured.Title,
 		URL:        baseURL,
-		Repository: configured.Repository,
+		Repository: repourl.Repository(configured.Repository),
 		Synonyms:   configured.Synonyms,
 		Exports:    configured.Exports,
 	}, nil

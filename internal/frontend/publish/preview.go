@@ -68,9 +68,7 @@ func (p *Preview) Load(ctx context.Context) (preview.Site, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := p.history.Load()
-	options.Folder = h.folder
-	options.Changes = h.changes
+	p.history.Load().addTo(&options)
 	options.Drafts = true
 	p.highlighter.Trim()
 	options.Highlighter = &p.highlighter
