@@ -1,6 +1,7 @@
-# Builds a release with GoReleaser: goreleaser release --clean
+# Says what a release contains. .ci/release publishes one.
+# To build the archives without publishing them, run: goreleaser release --snapshot --clean
 #
-# The same commit always gives the same files. The version in the program is the tag.
+# The same commit and address always give the same files.
 version: 2
 project_name: atelier
 before:
@@ -10,12 +11,18 @@ builds:
   - main: ./cmd/atelier
     env: [CGO_ENABLED=0]
     flags: [-trimpath, -buildvcs=true]
-    ldflags: [-s -w]
+    ldflags:
+      - -s -w
+      - -X {{ .ModulePath }}/internal/frontend/cli.release={{ envOrDefault "ATELIER_RELEASE" "" }}
     mod_timestamp: "{{ .CommitTimestamp }}"
     goos: [linux, darwin, windows]
     goarch: [amd64, arm64]
 archives:
   - formats: [tar.gz]
+    # CI jobs make this name from the output of "uname -s" and "uname -m".
+    name_template: >-
+      atelier_{{ title .Os }}_
+      {{- if eq .Arch "amd64" }}x86_64{{ else if eq .Os "linux" }}aarch64{{ else }}arm64{{ end }}
     format_overrides:
       - goos: windows
         formats: [zip]
@@ -37,4 +44,6 @@ archives:
 checksum:
   name_template: checksums.txt
 release:
-  disable: "{{ not .GitURL }}" # without a remote, GoReleaser only builds the files
+  prerelease: auto
+gitea_urls:
+  api: '{{ envOrDefault "GITHUB_SERVER_URL" "" }}/api/v1'

@@ -105,7 +105,7 @@ func (o *adoptOptions) firstSteps(hasFindings, hasRules bool) {
 		o.note("  %s:\n    atelier %s%s", what, command, workspace.RootFlag(o.root))
 	}
 	o.note("\nFrom now on, atelier check fails only for new mistakes. Next steps:")
-	step("Commit the new files, and add the check to CI (github or gitlab)", "init --ci github")
+	step("Commit the new files, and add the check to CI (github, gitea, or gitlab)", "init --ci github")
 	if hasFindings {
 		step("List the old findings, and fix the errors first", "check --no-baseline")
 	}

@@ -33,14 +33,15 @@ that lists your documents, and registers of anti-patterns and decisions. If one
 of the files exists, init stops and writes nothing. Unless you have settings, it
 also writes an atelier.yaml that requires the optional parts of the format.
 
-With --ci, init writes only a file that runs "atelier check" in CI.`,
+With --ci, init writes only a file that runs "atelier check" in CI. That job
+downloads this release of atelier.`,
 		Example: `  atelier init                 # in the current folder
   atelier init docs/principles
   atelier init --ci github     # check each pull request`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: runE(o.run),
 	}
-	choiceVar(c.Flags(), &o.ci, "ci", "", "`SERVICE` that runs the check", "github", "gitlab")
+	choiceVar(c.Flags(), &o.ci, "ci", "", "`HOST` that runs the check", scaffold.CIHosts...)
 	dryRunFlag(c, &o.dryRun)
 	return c
 }
@@ -142,11 +143,11 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 	if top == "" {
 		return fmt.Errorf("%s isn't in a git repository: run git init first", w.Dir())
 	}
-	job, next, err := scaffold.CI(o.ci, folder)
+	job, err := scaffold.CI(os.DirFS(top), scaffold.CIOptions{Host: o.ci, Folder: folder, Release: release})
 	if err != nil {
 		return err
 	}
-	if err := o.createFile(top, job); err != nil || o.dryRun {
+	if err := o.createFile(top, job.File); err != nil || o.dryRun {
 		return err
 	}
 	o.note("the job checks the documents in %s", cmp.Or(folder, "the repository"))
@@ -154,8 +155,12 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 		o.warn("the job skips %s, which is a separate corpus; to check it, add the command atelier check -C %[1]s",
 			folder+other)
 	}
-	o.note("the git clone line installs atelier; make sure that it has the URL of your copy of atelier")
-	o.note("next: %s", next)
+	for _, warning := range job.Warnings {
+		o.warn("%s", warning)
+	}
+	for _, step := range job.Next {
+		o.note("next: %s", step)
+	}
 	return nil
 }
 

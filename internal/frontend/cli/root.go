@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"path"
 	"runtime/debug"
 
 	"github.com/spf13/cobra"
@@ -78,7 +79,14 @@ func runE(run func(ctx context.Context, args []string) error) func(*cobra.Comman
 	return func(cmd *cobra.Command, args []string) error { return run(cmd.Context(), args) }
 }
 
+// release is the URL of the folder from which this binary can be downloaded, and ends with its tag. The linker
+// sets it for a release; see .goreleaser.yaml.
+var release string
+
 func version() string {
+	if release != "" {
+		return path.Base(release)
+	}
 	info, ok := debug.ReadBuildInfo()
 	if !ok || info.Main.Version == "" || info.Main.Version == "(devel)" {
 		return "devel"

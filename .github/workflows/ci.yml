@@ -1,0 +1,24 @@
+# Tests this repository, and checks its corpus with its own program. GitHub and Gitea both run this file.
+name: ci
+on:
+  pull_request:
+  push:
+    branches: [main]
+permissions:
+  contents: read
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          fetch-depth: 0 # pages show when their document changed
+          persist-credentials: false
+      - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
+        with:
+          go-version-file: go.mod
+      - name: Check the corpus
+        run: go run ./cmd/atelier check --color always
+      - name: Test
+        run: env -u GITHUB_ACTIONS .ci/run quick # the step above has made the annotations
