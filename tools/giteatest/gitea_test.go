@@ -1,0 +1,295 @@
+// Package giteatest follows atelier from a pushed tag to a required check, on a real Gitea on loopback.
+// To install the programs and run it, use ".ci/run gitea".
+package giteatest
+
+import (
+	"bytes"
+	"fmt"
+	"html"
+	"mime/multipart"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+	"testing"
+)
+
+const (
+	project = "../.."
+	tag     = "v0.0.1" // exists only on the test's server
+
+	releases  = "/repos/" + user + "/atelier/releases/"
+	rules     = "/repos/" + user + "/rules"
+	corpus    = "team rules"
+	principle = corpus + "/domains/locks/first-principles.md"
+)
+
+// A trial has the state that the steps of [TestGitea] share.
+type trial struct {
+	*server
+	atelier  string // the released program
+	archive  string // the name of its archive
+	dir      string // the user's clone of the repository "rules"
+	workflow string // the text of the generated job
+	status   string // the name of the status that init says to require
+}
+
+func TestGitea(t *testing.T) {
+	programs := os.Getenv("ATELIER_GITEA_BIN")
+	if programs == "" {
+		t.Skip("run .ci/run gitea")
+	}
+	tr := &trial{server: startServer(t, programs), atelier: filepath.Join(t.TempDir(), "atelier"), dir: t.TempDir()}
+	for _, step := range []struct {
+		name string
+		run  func(*testing.T)
+	}{
+		{"a tag makes a release", tr.release},
+		{"the generated job is green", tr.green},
+		{"all links work", tr.links},
+		{"14 errors are in the log and block the merge", tr.red},
+		{"the recipe posts the checklist", tr.comment},
+		{"a private release needs its token", tr.private},
+		{"a wrong checksum fails the job", tr.wrongChecksum},
+	} {
+		if !t.Run(step.name, step.run) {
+			return
+		}
+	}
+}
+
+func wantText(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Fatalf("%q is missing from:\n%.5000s", part, text)
+		}
+	}
+}
+
+// firstMatch returns the first match of a pattern, or its last group.
+func firstMatch(t *testing.T, pattern, text string) string {
+	t.Helper()
+	match := regexp.MustCompile(pattern).FindStringSubmatch(text)
+	if match == nil {
+		t.Fatalf("%s is missing from:\n%.5000s", pattern, text)
+	}
+	return match[len(match)-1]
+}
+
+// copyProject copies the working tree, and limits its releases to this platform.
+func (tr *trial) copyProject(t *testing.T) string {
+	dir := t.TempDir()
+	tr.run(t, project, "bash", "-ec", `git ls-files -z --cached --others --exclude-standard |
+		while IFS= read -r -d '' file; do [ ! -f "$file" ] || printf '%s\0' "$file"; done |
+		tar -cf - --null -T - | tar -xf - -C "$0"`, dir)
+	name := filepath.Join(dir, ".goreleaser.yaml")
+	config := read(t, name)
+	for key, value := range map[string]string{"goos": runtime.GOOS, "goarch": runtime.GOARCH} {
+		config = strings.Replace(config, firstMatch(t, key+`: \[.*\]`, config), key+": ["+value+"]", 1)
+	}
+	write(t, name, config)
+	return dir
+}
+
+func (tr *trial) release(t *testing.T) {
+	dir := tr.copyProject(t)
+	tr.create(t, dir, "atelier")
+	tr.push(t, dir)
+	tr.git(t, dir, "tag", tag)
+	tr.git(t, dir, "push", "--quiet", "origin", tag)
+	tr.awaitStatus(t, "/repos/"+user+"/atelier", "main", "ci / test (push)")
+	tr.awaitStatus(t, "/repos/"+user+"/atelier", "main", "release / release (push)")
+	log, err := tr.runJob(t, job{
+		workflow: read(t, dir+"/.github/workflows/release.yml"), repository: "atelier", ref: tag,
+		expressions: map[string]string{"github.token": tr.token}, skip: "Install GoReleaser",
+	})
+	if err != nil || strings.Contains(log, tr.token) {
+		t.Fatalf("%v:\n%s", err, log)
+	}
+
+	var release struct{ Body string }
+	tr.api(t, "GET", releases+"tags/"+tag, nil, &release)
+	wantText(t, read(t, project+"/CHANGELOG.md"), firstMatch(t, `(?m)^- [^\[\n]{20}`, release.Body))
+	if link := regexp.MustCompile(`\]\((.*?)\)`).FindStringSubmatch(release.Body); link != nil {
+		tr.get(t, link[1])
+	}
+
+	files := tr.url + "/" + user + "/atelier/releases/download/" + tag + "/"
+	tr.archive = firstMatch(t, `atelier_\S+`, tr.get(t, files+"checksums.txt"))
+	bin := filepath.Dir(tr.atelier)
+	write(t, filepath.Join(bin, tr.archive), tr.get(t, files+tr.archive))
+	tr.run(t, bin, "tar", "-xzf", tr.archive)
+	wantText(t, tr.run(t, bin, tr.atelier, "version"), "atelier "+tag+"\n")
+}
+
+// awaitStatus waits until Gitea has queued a job for a branch, which it does also without a runner.
+func (tr *trial) awaitStatus(t *testing.T, repository, branch, name string) {
+	eventually(t, "Gitea has the status "+name, func() bool {
+		_, statuses := tr.request(t, "GET", tr.url+"/api/v1"+repository+"/commits/"+branch+"/statuses", "", nil)
+		return strings.Contains(statuses, `"context":"`+name+`"`)
+	})
+}
+
+func (tr *trial) checkJob(ref string) job {
+	return job{workflow: tr.workflow, repository: "rules", ref: ref}
+}
+
+func (tr *trial) green(t *testing.T) {
+	tr.create(t, tr.dir, "rules")
+	write(t, filepath.Join(tr.dir, principle), "# Locks — First Principles\n\n### P1. One Gate at a Time\n\n"+
+		"Close one gate before you open the other. [A script](open.sh) does that.\n")
+	write(t, filepath.Join(tr.dir, filepath.Dir(principle), "open.sh"), "echo the gate is open\n")
+	said := tr.run(t, tr.dir, tr.atelier, "init", "--ci", "gitea", corpus)
+	tr.status = firstMatch(t, `require the status "(.*)"`, said)
+	tr.workflow = read(t, tr.dir+"/.gitea/workflows/atelier.yml")
+	tr.push(t, tr.dir)
+	log, err := tr.runJob(t, tr.checkJob("main"))
+	if err != nil {
+		t.Fatalf("%v:\n%s", err, log)
+	}
+	wantText(t, log, tr.archive+": OK", " in 1 document")
+}
+
+func (tr *trial) links(t *testing.T) {
+	site := filepath.Join(t.TempDir(), "site")
+	root := filepath.Join(tr.dir, corpus)
+	output := tr.run(t, root, tr.atelier, "build", "--output", site)
+	output += tr.run(t, root, tr.atelier, "review", "export", "--format", "github")
+	output += tr.run(t, site, "find", ".", "-type", "f", "-exec", "cat", "{}", "+")
+	if strings.Contains(output, tr.token) || strings.Contains(output, "//"+user) {
+		t.Fatal("the output has the token or the user name of the remote")
+	}
+	pages := map[string]string{}
+	for _, link := range regexp.MustCompile(regexp.QuoteMeta(tr.url)+`[^\s")<]*`).FindAllString(output, -1) {
+		link = html.UnescapeString(link)
+		if pages[link] == "" {
+			pages[link] = tr.get(t, link)
+		}
+	}
+	for kind, want := range map[string]string{
+		`principles\.md$`:      "Close one gate",
+		`principles\.md#p1-.*`: `id="user-content-p1-one-gate-at-a-time"`,
+		`principles\.md\?.*L3`: `id="L3"`,
+		`/open\.sh$`:           "the gate is open",
+		`/commit/\w+$`:         "Change the files",
+	} {
+		found := false
+		for link, page := range pages {
+			if regexp.MustCompile(kind).MatchString(link) {
+				found = true
+				wantText(t, page, want)
+				t.Log(link)
+			}
+		}
+		if !found {
+			t.Errorf("no link matches %s", kind)
+		}
+	}
+}
+
+func (tr *trial) red(t *testing.T) {
+	protection := object{"rule_name": "main", "enable_status_check": true, "status_check_contexts": []string{tr.status}}
+	tr.api(t, "POST", rules+"/branch_protections", protection, nil)
+	tr.git(t, tr.dir, "switch", "--quiet", "--create", "topic")
+	name := filepath.Join(tr.dir, principle)
+	text := read(t, name)
+	var targets []string
+	for i := range 14 {
+		targets = append(targets, fmt.Sprintf("basin-%d.md", i))
+		text += fmt.Sprintf("\nSee [basin %d](%s).\n", i, targets[i])
+	}
+	write(t, name, text)
+	write(t, tr.dir+"/gate.go", "package gate\n")
+	tr.push(t, tr.dir)
+	tr.api(t, "POST", rules+"/pulls", object{"title": "Add basins", "head": "topic", "base": "main"}, nil)
+	tr.awaitStatus(t, rules, "topic", tr.status)
+
+	pullRequest := tr.checkJob("topic")
+	pullRequest.base = "main"
+	log, err := tr.runJob(t, pullRequest)
+	if err == nil || strings.Contains(log, "::error") {
+		t.Fatalf("the job is green, or has raw annotations:\n%s", log)
+	}
+	wantText(t, log, append(targets, "14 errors", "\x1b[")...)
+
+	commit := tr.git(t, tr.dir, "rev-parse", "HEAD")
+	tr.api(t, "POST", rules+"/statuses/"+commit, object{"context": tr.status, "state": "failure"}, nil)
+	eventually(t, "Gitea refuses the merge because of the status", func() bool {
+		status, response := tr.request(t, "POST", tr.url+"/api/v1"+rules+"/pulls/1/merge", "application/json", []byte(`{"Do": "merge"}`))
+		if status < 300 {
+			t.Fatal("Gitea merged the pull request")
+		}
+		return strings.Contains(response, "required status checks")
+	})
+}
+
+func (tr *trial) comment(t *testing.T) {
+	recipe := read(t, project+"/docs/recipes/comment.yml")
+	j := tr.checkJob("topic")
+	j.workflow += strings.Replace(recipe, "review export", "review export -C '"+corpus+"'", 1)
+	j.base = "main"
+	j.skip = "Check the documents"
+	j.expressions = map[string]string{"github.token": tr.token, "github.event.pull_request.number": "1"}
+	if log, err := tr.runJob(t, j); err != nil {
+		t.Fatalf("%v:\n%s", err, log)
+	}
+	var comments []struct{ Body string }
+	tr.api(t, "GET", rules+"/issues/1/comments", nil, &comments)
+	body := fmt.Sprint(comments)
+	wantText(t, body, "- [ ] **One Gate at a Time**")
+	tr.get(t, firstMatch(t, `\]\((.*?)\)`, body))
+}
+
+func (tr *trial) private(t *testing.T) {
+	tr.api(t, "PATCH", "/repos/"+user+"/atelier", object{"private": true}, nil)
+	defer tr.api(t, "PATCH", "/repos/"+user+"/atelier", object{"private": false}, nil)
+	j := tr.checkJob("main")
+	if log, err := tr.runJob(t, j); err == nil {
+		t.Fatalf("the job is green without a token:\n%s", log)
+	}
+	j.expressions = map[string]string{"secrets.ATELIER_TOKEN": tr.token}
+	j.workflow += "      - name: Print the variables\n        run: env | grep -e ^ATELIER -e ^CI=\n"
+	log, err := tr.runJob(t, j)
+	if err != nil || strings.Contains(log, tr.token) {
+		t.Fatalf("the job failed, or a later step sees the token: %v:\n%s", err, log)
+	}
+}
+
+// wrongChecksum replaces the archive of the release with another one.
+func (tr *trial) wrongChecksum(t *testing.T) {
+	var release struct {
+		ID     int
+		Assets []struct {
+			ID   int
+			Name string
+		}
+	}
+	tr.api(t, "GET", releases+"tags/"+tag, nil, &release)
+	assets := fmt.Sprintf("%s%d/assets", releases, release.ID)
+	for _, asset := range release.Assets {
+		if asset.Name == tr.archive {
+			tr.api(t, "DELETE", fmt.Sprintf("%s/%d", assets, asset.ID), nil, nil)
+		}
+	}
+	dir := t.TempDir()
+	write(t, dir+"/atelier", "#!/bin/sh\necho the wrong program ran\n")
+	tr.run(t, dir, "sh", "-ec", "chmod +x atelier; tar -czf archive atelier")
+	var body bytes.Buffer
+	form := multipart.NewWriter(&body)
+	file, err := form.CreateFormFile("attachment", tr.archive)
+	check(t, err)
+	_, err = file.Write([]byte(read(t, dir+"/archive")))
+	check(t, err)
+	check(t, form.Close())
+	if status, response := tr.request(t, "POST", tr.url+"/api/v1"+assets, form.FormDataContentType(), body.Bytes()); status != http.StatusCreated {
+		t.Fatalf("status %d: %s", status, response)
+	}
+	log, err := tr.runJob(t, tr.checkJob("main"))
+	if err == nil || strings.Contains(log, "the wrong program ran") {
+		t.Fatalf("the job accepts the archive:\n%s", log)
+	}
+	wantText(t, log, tr.archive+": FAILED")
+}
