@@ -23,4 +23,6 @@ jobs:
           fetch-depth: 0 # for --since
           persist-credentials: false
       - name: Check the documents
-        run: atelier check --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"}
+        run: |
+          trap 'sleep 1' EXIT # otherwise, a runner in host mode can lose the end of a red log
+          atelier check --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"}
