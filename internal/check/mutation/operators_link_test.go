@@ -68,12 +68,18 @@ var linkFaults = []Operator{
 		return "", ""
 	})},
 	{"link/back-link", inProse(func(s *Sound, d *corpus.Document) (string, string) {
-		// A link back to a document of the same Since makes the two domains link to each other.
+		// A link back to a document of the same Since makes the two domains link to each other. The finding is at
+		// the new link if the other direction has more.
+		links := map[*corpus.Domain]int{}
 		for _, other := range s.Referrers(d) {
-			if other.Domain == nil || d.Domain == nil || other.Domain == d.Domain || s.DirectionOf(d, other.Path) != corpus.Unordered {
+			crosses := slices.ContainsFunc(other.Crossings(), func(x corpus.Crossing) bool { return x.Owner == d })
+			if !crosses || other.Domain == nil || s.DirectionOf(d, other.Path) != corpus.Unordered {
 				continue
 			}
-			return "See `" + other.Path + "` as well.", other.Path
+			links[other.Domain]++
+			if links[other.Domain] > 1 {
+				return "See `" + other.Path + "` as well.", other.Path
+			}
 		}
 		return "", ""
 	})},

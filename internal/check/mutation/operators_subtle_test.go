@@ -49,7 +49,7 @@ var gapFaults = []Operator{
 		return []Mutant{at(replace(d, rest, "`."), d.Header.Span.Start)}
 	})},
 	{"roadmap/unknown-phase", eachRow(func(s *Sound, row *corpus.ManifestRow) []Mutant {
-		if d := s.Document(row.Path); d == nil || d.Kind != corpus.KindDerived || linkedFromOtherDomain(s, d) {
+		if d := s.Document(row.Path); d == nil || d.Kind != corpus.KindDerived || row.Unphased() || linkedFromOtherDomain(s, d) {
 			return nil // a later phase would also turn links into back-links
 		}
 		return []Mutant{replace(s.Corpus.Manifest.Document, row.SinceCell.Span, "v9.9 P9")}

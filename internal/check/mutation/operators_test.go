@@ -279,9 +279,6 @@ var registerFaults = []Operator{
 		for _, r := range s.Registers {
 			add(r.Document, r.Table.Table)
 		}
-		if len(s.AntiPatterns) > 0 {
-			add(s.AntiPatterns[0].Document, s.AntiPatterns[0].Table.Table)
-		}
 		return out
 	}},
 	{"reference/undefined", eachDocument(func(_ *Sound, d *corpus.Document) []Mutant {

@@ -86,7 +86,7 @@ func mutualLinks(p *check.Pass) {
 		for _, x := range d.Crossings() {
 			isSettled := c.DirectionOf(d, x.OwnerPath) != corpus.Unordered ||
 				c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil
-			if isSettled || seen[x.OwnerPath] || d.Kind == corpus.KindGuide {
+			if isSettled || seen[x.OwnerPath] || d.Kind == corpus.KindGuide || lacksSince(d) || lacksSince(x.Owner) {
 				continue
 			}
 			seen[x.OwnerPath] = true
@@ -103,12 +103,24 @@ func mutualLinks(p *check.Pass) {
 		if cmp.Or(cmp.Compare(len(there), len(back)), cmp.Compare(pair.to, pair.from)) > 0 {
 			continue
 		}
-		found := diag.At(there[0].From.File, there[0].Span, pair.to).
+		found := diag.At(there[0].From.File, there[0].Span, pair.to).About(c.Config.Manifest).
 			Say("“%s” and “%s” link to each other", pair.from, pair.to).
 			See(back[0].From.File, back[0].Span, "the first link in the other direction")
 		helpAcknowledge(c, found, "remove the links in one direction", there...)
 		p.Report(found)
 	}
+}
+
+// lacksSince reports whether a document has no Since because of a mistake with its own finding: its cell is invalid,
+// or the manifest dates its domain but doesn't list the document. It is false for nil.
+func lacksSince(d *corpus.Document) bool {
+	if d == nil || d.AgeRow().Dated() {
+		return false
+	}
+	if row := d.AgeRow(); row != nil {
+		return row.SinceCell != nil
+	}
+	return d.Domain != nil && d.Domain.First.Row.Dated()
 }
 
 func linkUnusedAcknowledgement(p *check.Pass, d *corpus.Document) {
