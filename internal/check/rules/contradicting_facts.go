@@ -130,7 +130,7 @@ func compareAcknowledgements(p *check.Pass, m *corpus.Manifest) {
 	}
 }
 
-// compareAcknowledgement compares an acknowledged back-link with the order of the documents, and
+// compareAcknowledgement compares an acknowledged back-link with the Since of the documents, and
 // with the status of its decision.
 func compareAcknowledgement(c *corpus.Corpus, a *corpus.Acknowledgement) *diag.Diagnostic {
 	from := c.Manifest.RowOf(a.From)
