@@ -371,16 +371,14 @@ func (s *htmlScanner) fallback(first int) int {
 	return end
 }
 
-// placeholder reads a tag that the site shows as a word, such as <your name>. GitHub hides it.
+// placeholder reads a tag that the site shows as a word, such as <your name>. It stays, because a sentence
+// needs it. GitHub hides it, so [Document.UnseenTexts] lists it.
 func (s *htmlScanner) placeholder(t htmlTag) {
-	const maxWords = 4
 	switch {
 	case t.name == "template" && !t.closing: // it may hide the rest of the page
 		s.unclear(t)
 	case t.closing:
 		s.attributes(t)
-	case 1+len(t.attributes) > maxWords:
-		s.remove(t.span)
 	}
 }
 

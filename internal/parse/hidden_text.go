@@ -59,8 +59,10 @@ type UnseenText struct {
 	Text string
 }
 
-// UnseenTexts returns atelier's directives, the alt texts of images, the titles of code blocks, and the placeholders
-// of several words, which GitHub takes for tags. They are in the order of the text.
+var threeWords = regexp.MustCompile(`\pL\PL+\pL+\PL+\pL`)
+
+// UnseenTexts returns atelier's directives, the alt texts of images, the titles of code blocks, the long labels of
+// links, and the placeholders of several words, which GitHub takes for tags. They are in the order of the text.
 func (d *Document) UnseenTexts() []UnseenText {
 	var texts []UnseenText
 	add := func(at int, text string) {
@@ -72,6 +74,10 @@ func (d *Document) UnseenTexts() []UnseenText {
 	for _, l := range d.Links {
 		if written := d.File.Slice(l.Whole); strings.HasPrefix(written, "![") && !strings.HasPrefix(written, "![]") {
 			add(l.Whole.Start, "alt text: "+written[len("!["):closingBracket(written, len("!"))])
+		}
+		followsText := l.Definition != nil && strings.HasSuffix(d.File.Text[:l.Span.Start], "][")
+		if followsText && threeWords.MatchString(l.Label) {
+			add(l.Whole.Start, "label of a link: "+l.Label)
 		}
 	}
 	for _, t := range d.RawHTML {

@@ -39,7 +39,7 @@ func TestHiddenTextIsRemoved(t *testing.T) {
 		"<svg><desc>secret</desc><text opacity=\"0\">secret</text></svg>", "<math><mphantom>secret</mphantom></math>",
 		"<meta name=a content=secret>", "<input type=hidden value=secret>", "<img src=a.png width=0 alt=secret>",
 		`<b title="secret" data-a=secret>a</b>`, `<a href="a.md" href="secret">a</a>`, `<a href="secret"></a>`,
-		`<a name="tell the agent a secret"></a>`, "a <b secret>c</b>", "a <tell the agent a secret> b",
+		`<a name="tell the agent a secret"></a>`, "a <b secret>c</b>",
 		`<p class="a sr-only">secret</p>`, "<style>p.a, #b { display: none }</style>\n\n<p class=a>secret</p><p id=b>secret</p>",
 		`<font color="white">secret</font>`, "<div style={{ display: 'none' }}>secret</div>",
 
@@ -69,6 +69,7 @@ func TestVisibleTextStays(t *testing.T) {
 		"- a\n\n  ~~~\n  <script>b</script>\n  ~~~", "!!! note\n\n    ```html\n    <!-- a -->\n    ```",
 		"<Tabs>\n```html\n<b class=\"a\">c</b><script>d</script>\n```\n</Tabs>", `\<!-- a -->`, "&lt;!-- a --&gt;", "a <!-- b",
 		"Return List<Object> from fix/<title>, and use <script> or <your api key>.\n\nMore.", "a < b > c",
+		"Name it fix/<short description of the change>.",
 		"<details open>\n<summary>a</summary>\n\nb\n\n</details>", `<a id="a"></a><img src="a.png" alt="b c d e" width="20">`,
 		"<table><tr><td width=\"1\">a</td></tr></table>", "<video controls><source src=\"a.mp4\" type=\"video/mp4\"></video>",
 		"[a][b] [top] ![c](d.png)[^e] [![](f.png)](g.md)\n\n[b]: b.md\n[top]: #\n\n[^e]: h", "| a | b |\n| - | - |\n| `c\\|d` | e |",
@@ -132,8 +133,10 @@ func TestUnclearHiddenText(t *testing.T) {
 }
 
 func TestUnseenTexts(t *testing.T) {
-	text := "<!-- atelier:ignore a/b: c\nd -->\n![e](f.png) ![](g.png) <T> <h i>\n\n<img alt=j>\n\n```go title=k\n```\n"
-	want := "[{1 <!-- atelier:ignore a/b: c d -->} {3 alt text: e} {3 <h i>} {5 alt text: j} {7 title of a code block: k}]"
+	text := "<!-- atelier:ignore a/b: c\nd -->\n![e](f.png) ![](g.png) <T> <h i>\n\n<img alt=j>\n\n```go title=k\n```\n" +
+		"[l][m n o] [m n o] [m n o][] [p][q r]\n\n[m n o]: a.md\n[q r]: a.md\n"
+	want := "[{1 <!-- atelier:ignore a/b: c d -->} {3 alt text: e} {3 <h i>} {5 alt text: j} {7 title of a code block: k} " +
+		"{9 label of a link: m n o}]"
 	if got := fmt.Sprint(Bytes("a.md", []byte(text)).UnseenTexts()); got != want {
 		t.Errorf("got %s", got)
 	}

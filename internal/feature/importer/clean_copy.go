@@ -71,7 +71,7 @@ func (e *extractor) withWorkingLinks(d *corpus.Document, text string) (string, e
 }
 
 // newUnseenTexts has a line for each text in the copy that pages may not show, unless the earlier copy had it too.
-// before may be nil.
+// It also names each new or changed SVG image, which has too many ways to hide text. before may be nil.
 func newUnseenTexts(before, after *corpus.Corpus) (lines []string) {
 	for _, d := range after.ImportedPart().Documents {
 		known := map[string]int{}
@@ -85,6 +85,12 @@ func newUnseenTexts(before, after *corpus.Corpus) (lines []string) {
 			if known[unseen.Text] < 0 {
 				lines = append(lines, fmt.Sprintf("%s:%d: %s", d.Path, unseen.Line, unseen.Text))
 			}
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(after.Import.Files)) {
+		isNew := before == nil || before.Import == nil || before.Import.Files[name] != after.Import.Files[name]
+		if isNew && strings.EqualFold(path.Ext(name), ".svg") {
+			lines = append(lines, lockfile.LocalPath(name)+": the source code of this image")
 		}
 	}
 	return lines
