@@ -42,7 +42,7 @@ const (
 	Renamed  Action = "renamed" // a new path, number, or id
 	Retitled Action = "retitled"
 	Moved    Action = "moved"   // to another document
-	Changed  Action = "changed" // different cores, or different breached principles
+	Changed  Action = "changed" // different cores, breached principles, or headings above a rule
 	Reworded Action = "reworded"
 )
 
@@ -97,6 +97,7 @@ func Compare(before, after *corpus.Corpus) *Diff {
 	compareAll(c, c.patterns, patternTarget, c.compareAntiPattern)
 	c.compareViolations()
 	c.compareTextAroundRules()
+	c.compareContexts()
 	c.compareRemainingText()
 	slices.SortStableFunc(c.Changes, compareChanges)
 	return c.Diff

@@ -46,6 +46,29 @@ func (c *comparison) compareTextAroundRules() {
 	}
 }
 
+// compareContexts reports the adopted rules that moved below another heading or introduction, such as from "Avoid" to
+// "Do". It skips the rules whose heading was only reworded, because the diff shows that once.
+func (c *comparison) compareContexts() {
+	contexts := func(revision *corpus.Corpus) map[string]bool {
+		all := map[string]bool{}
+		for _, p := range selectedRules(revision) {
+			all[p.Context()] = true
+		}
+		return all
+	}
+	existed := contexts(c.Old)
+	exists := contexts(c.New)
+	for old, now := range c.principles.now {
+		was := old.Context()
+		is := now.Context()
+		if was != is && (exists[was] || existed[is]) {
+			c.changed(Changed, target{Principle: old}, target{Principle: now}, under(was), under(is))
+		}
+	}
+}
+
+func under(context string) string { return "under " + cmp.Or(context, "no heading") }
+
 // compareExcerpt reports an excerpt as reworded. One that was added or removed is nil on the other side.
 func (c *comparison) compareExcerpt(old, now *corpus.Document, before, after *excerpt) {
 	sideOf := func(d *corpus.Document, p, other *excerpt, otherDocument *corpus.Document) *Side {

@@ -58,7 +58,7 @@ func FollowExceptions(before, after *corpus.Corpus) ([]Move, error) {
 			moves = append(moves, Move{e, review.PrincipleID(successor)})
 		case successor != nil, now == nil, !now.Document.Imported():
 		case was != nil:
-			problems = append(problems, wouldCover(e, "is for “"+was.Title+"”, but"))
+			problems = append(problems, wouldCover(e, "is for "+inContext(was)+", but"))
 		case before.DomainByName(now.Domain.Name) != nil: // for a new domain, the author has seen the rule
 			problems = append(problems, wouldCover(e, "names no rule now, but"))
 		}
@@ -68,9 +68,17 @@ func FollowExceptions(before, after *corpus.Corpus) ([]Move, error) {
 
 // wouldCover returns the error for an exception whose name is that of another rule after the update.
 func wouldCover(e *review.Exception, today string) error {
-	return errors.New(plaintext.SafeLine(fmt.Sprintf("%s: the exception for %s %s would cover “%s” after the update; "+
+	return errors.New(plaintext.SafeLine(fmt.Sprintf("%s: the exception for %s %s would cover %s after the update; "+
 		"remove it, update, and add it again with “item: %s” if you mean that rule",
-		placeOf(e), e.Item, today, e.Target.Principle.Title, e.Target.ID)))
+		placeOf(e), e.Item, today, inContext(e.Target.Principle), e.Target.ID)))
+}
+
+// inContext returns the title of a rule with the headings above it, because two lists can have the same item.
+func inContext(p *corpus.Principle) string {
+	if p.Context() == "" {
+		return "“" + p.Title + "”"
+	}
+	return "“" + p.Title + "” under “" + p.Context() + "”"
 }
 
 // movedViolation returns the id of the violation with the same words and the same first principle, or "". The default

@@ -146,7 +146,7 @@ func changedExceptions(before, after *corpus.Corpus) (lines []string) {
 // wording returns the text of an item or principle, with the principles or rows that belong to it.
 func wording(c *corpus.Corpus, t review.Target) []string {
 	describe := func(p *corpus.Principle) string {
-		return plaintext.OneLine(p.Title + " " + p.Document.StatementText(p.Definition))
+		return plaintext.OneLine(p.Context() + " " + p.Title + " " + p.Document.StatementText(p.Definition))
 	}
 	if t.Principle == nil {
 		var texts []string
