@@ -18,7 +18,7 @@ import (
 const followDocuments = "Follow our rules below. In a review, also report each breach that the change introduces, " +
 	"and cite its rule.\n"
 
-// An adopted document has a name that is unique among the files of a tool.
+// An adopted document has a name that is unique among the files of a tool. So has its domain.
 type adopted struct {
 	*review.Source
 	domain, name string
@@ -28,16 +28,19 @@ type adopted struct {
 func listAdopted(rules *review.Checklist) (all []adopted) {
 	const maxName = 100 // bytes
 	names := uniqueNames{}
+	take := func(name string) string { return names.take(strings.ToValidUTF8(name[:min(len(name), maxName)], "")) }
 	for _, d := range rules.Domains {
-		domain := slugOf(d)
 		sources := d.Sources()
+		if len(sources) == 0 {
+			continue
+		}
+		domain := take(slugOf(d))
 		for _, s := range sources {
 			name := domain
 			if len(sources) > 1 {
-				name += "-" + parse.Slug(path.Base(source.TrimMarkdownExt(s.Path)))
+				name = take(domain + "-" + parse.Slug(path.Base(source.TrimMarkdownExt(s.Path))))
 			}
-			name = strings.ToValidUTF8(name[:min(len(name), maxName)], "")
-			all = append(all, adopted{s, domain, names.take(name)})
+			all = append(all, adopted{s, domain, name})
 		}
 	}
 	return all
@@ -73,7 +76,7 @@ func (r *renderer) pointerFile(l layout, documents []adopted) file {
 	return f
 }
 
-// pointerFiles adds one file for each scope of each domain.
+// pointerFiles adds one file for each scope of each domain. The first one with several documents has the domain's name.
 func (r *renderer) pointerFiles(l layout) {
 	var keys []string
 	groups := map[string][]adopted{}
@@ -84,8 +87,14 @@ func (r *renderer) pointerFiles(l layout) {
 		}
 		groups[key] = append(groups[key], d)
 	}
+	isTaken := map[string]bool{}
 	for _, key := range keys {
-		f := r.pointerFile(l, groups[key])
+		group := groups[key]
+		if domain := group[0].domain; len(group) > 1 && !isTaken[domain] {
+			isTaken[domain] = true
+			group[0].name = domain
+		}
+		f := r.pointerFile(l, group)
 		r.files = append(r.files, f)
 	}
 }

@@ -307,7 +307,8 @@ func (r *renderer) domains(l layout) []file {
 	first := len(r.files)
 	names := uniqueNames{}
 	for _, d := range r.adopted {
-		names.take(d.name)
+		names[d.name] = true
+		names[d.domain] = true
 	}
 	var missing shortfall
 	var start review.Detail
