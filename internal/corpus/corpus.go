@@ -64,6 +64,7 @@ type Corpus struct {
 	local, imported   *Corpus              // the parts of a corpus with an import, or nil
 	otherCores        []*Document          // see [Corpus.OtherCores]
 	selectionProblems []*diag.Diagnostic   // of the setting "principles"
+	leftOut           map[string]*Document // see [Corpus.LeftOutOf]
 	inverse           func() *reverseIndex // of Documents
 	nameIndex
 	fileIndex

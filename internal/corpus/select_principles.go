@@ -71,6 +71,7 @@ func (c *Corpus) selectPrinciples() {
 	// A domain is named by its whole path if another one has the same last element.
 	lastPlace := map[string]string{}
 	isShared := map[string]bool{}
+	c.leftOut = map[string]*Document{}
 	for i := range c.Config.Principles {
 		selector := &c.Config.Principles[i]
 		documents := xslices.Filter(c.Documents, func(d *Document) bool {
@@ -83,11 +84,13 @@ func (c *Corpus) selectPrinciples() {
 				continue
 			}
 			hasRules = true
+			place := domainPlace(selector, d.Path)
 			if !d.Status().InForce() {
 				d.LeftOut = append(d.LeftOut, rules...)
+				c.leftOut[asDomainName.Replace(place)] = d
+				c.leftOut[asDomainName.Replace(path.Base(place))] = d
 				continue
 			}
-			place := domainPlace(selector, d.Path)
 			matches = append(matches, match{selector, d, rules, place})
 			name := strings.ToLower(path.Base(place))
 			isShared[name] = isShared[name] || cmp.Or(lastPlace[name], place) != place
@@ -103,7 +106,7 @@ func (c *Corpus) selectPrinciples() {
 		if isAmbiguous || (owner != nil && !owner.Selected()) {
 			name = m.place
 		}
-		name = strings.NewReplacer("/", "-", " ", "-").Replace(name)
+		name = asDomainName.Replace(name)
 		if owner := c.domainName[name]; owner != nil && !owner.Selected() {
 			name += "-rules"
 		}
@@ -112,6 +115,11 @@ func (c *Corpus) selectPrinciples() {
 	s.finish()
 	s.reportSharedIDs()
 }
+
+var asDomainName = strings.NewReplacer("/", "-", " ", "-")
+
+// LeftOutOf returns a document that would belong to the domain with a name if it were in force, or nil.
+func (c *Corpus) LeftOutOf(domain string) *Document { return c.Local().leftOut[domain] }
 
 // domainPlace returns the [Domain.Path] for the rules of a file. Its last element is the name of the domain.
 //

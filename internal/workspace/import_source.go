@@ -60,7 +60,7 @@ func (w *Workspace) openSource(ctx context.Context, o ImportOptions, setting con
 		return nil, fmt.Errorf("cannot open the source %s; check it out there, or name its folder with --from", name)
 	}
 	s, err := other.Snapshot(ctx)
-	if err == nil && len(s.corpus.Domains) == 0 {
+	if err == nil && len(s.corpus.Domains) == 0 && !slices.ContainsFunc(s.corpus.Documents, hasSelection) {
 		err = errors.New("it has no domains; name the root of a corpus with --from")
 	}
 	if err != nil {

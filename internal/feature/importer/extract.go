@@ -88,10 +88,7 @@ func Extract(from Source, names []string) (*Copy, error) {
 	for _, name := range names {
 		d := c.CurrentDomain(name)
 		if d == nil {
-			known := xslices.Map(c.Domains, func(d *corpus.Domain) string { return d.Name })
-			help := cmp.Or(fuzzy.DidYouMean(name, known),
-				"; run atelier import to list its domains, and check import.domains in atelier.yaml")
-			return nil, fmt.Errorf("the source has no domain named %q%s", name, help)
+			return nil, missingDomain(c, name, len(names) == 1)
 		}
 		if c.DomainByName(name) == nil {
 			e.Renamed[name] = d.Name
@@ -116,6 +113,23 @@ func Extract(from Source, names []string) (*Copy, error) {
 		return nil, fmt.Errorf("the source can't be imported: %w", err)
 	}
 	return &e.Copy, nil
+}
+
+// missingDomain returns the error for a requested domain that the source doesn't have.
+func missingDomain(from *corpus.Corpus, name string, isOnlyOne bool) error {
+	if d := from.LeftOutOf(name); d != nil {
+		help := "remove it from import.domains in atelier.yaml, and update"
+		if isOnlyOne {
+			help = "to stop importing, run atelier agents sync --for none, " +
+				"and delete " + lockfile.Dir + " and the setting import"
+		}
+		return fmt.Errorf("the domain %q has no rules in force, because %s in the source has the status %s; %s",
+			name, d.Path, d.Status().Stage, help)
+	}
+	known := xslices.Map(from.Domains, func(d *corpus.Domain) string { return d.Name })
+	help := cmp.Or(fuzzy.DidYouMean(name, known),
+		"; run atelier import to list its domains, and check import.domains in atelier.yaml")
+	return fmt.Errorf("the source has no domain named %q%s", name, help)
 }
 
 // rejectAgentInstructions returns an error for a file that coding agents load from any folder.
