@@ -90,6 +90,9 @@ func TestProseIsCheap(t *testing.T) {
 	documents := 0
 	for _, dir := range slices.AppendSeq([]string{"../.."}, maps.Values(corpustest.Samples(t))) {
 		err := filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
+			if err == nil && entry.Name() == "node_modules" {
+				return fs.SkipDir // .ci/run installs these
+			}
 			if err != nil || filepath.Ext(name) != ".md" || entry.IsDir() {
 				return err
 			}
