@@ -192,6 +192,32 @@ func TestChecklistOffersTheLastReview(t *testing.T) {
 	expect("2 of 4 marked, 1 finding", "Frayed.", "Restored 2 marks")
 }
 
+// editReview runs a script that changes the variable review, which is the stored review of the tab.
+func (b *tab) editReview(script string) {
+	b.t.Helper()
+	eval[bool](b, `{
+		const key = "atelier-review " + location.pathname;
+		const review = JSON.parse(sessionStorage[key]);
+		`+script+`;
+		sessionStorage[key] = JSON.stringify(review);
+	} true`)
+}
+
+// The tests' browser has no back/forward cache, so the test changes the stored review and sends the event.
+func TestChecklistKeepsLaterNotesAfterBack(t *testing.T) {
+	t.Parallel()
+	b := open(t, host(t, harborSite(t)), wide)
+	b.visit(checklistPage + "?domain=lock")
+	b.click(`[data-id="lock P1"] [value=breached]`)
+	b.activate(`[data-id="lock P1"] textarea`, "First.")
+	b.editReview(`review.entries[0].note = "Second."; review.time++`)
+	eval[bool](b, `dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true }))`)
+	b.click(`[data-id="lock P2"] [value=fine]`)
+	b.reload()
+	b.await(counter + ` === "2 of 3 marked, 1 finding"`)
+	b.check("the later note stays", `document.querySelector("textarea").value === "Second."`)
+}
+
 func TestChecklistKeepsWhatIntroducesARule(t *testing.T) {
 	t.Parallel()
 	const text = "# Port\n\n## Pitfalls to Avoid\n\nNever do this:\n\n- Sailing in fog.\n\n## Habits\n\n- Tie up.\n"

@@ -246,6 +246,7 @@
   // about another change, so a new tab starts empty and offers it.
   const storageKey = `atelier-review ${location.pathname}`;
   let offered = null;
+  let syncedAt = Date.now(); // when this page last read or wrote the tab's review
 
   // read returns a review as { time, domains, entries }, or null.
   function read(storage) {
@@ -275,6 +276,7 @@
 
   function save() {
     const review = currentReview();
+    syncedAt = review.time;
     write("sessionStorage", review);
     if (review.entries.some(isTouched)) write("localStorage", review);
     showProgress();
@@ -314,14 +316,28 @@
     $(".reset", notice).focus();
   }
 
-  function startOver() {
-    offered = currentReview();
+  function clear() {
     for (const check of checks) {
       setMark(check, "");
       check.note = "";
       check.unfolded = false;
       showCheck(check);
     }
+  }
+
+  // Back can show a page as it was left, although the review went on in another page of the tab.
+  function catchUp() {
+    const latest = read("sessionStorage");
+    if (!latest || latest.time <= syncedAt) return;
+    syncedAt = latest.time;
+    clear();
+    apply(latest);
+    tell("This review has", latest, "reset");
+  }
+
+  function startOver() {
+    offered = currentReview();
+    clear();
     filter();
     save();
     tell("Cleared", offered, "restore");
@@ -414,6 +430,7 @@
   if (isResumed) choose();
   else filter();
   addEventListener("pageshow", (event) => {
-    if (!event.persisted) filter(); // the browser may have filled in the fields
+    if (event.persisted) catchUp();
+    filter(); // the browser may have filled in the fields
   });
 })();
