@@ -218,6 +218,30 @@ func TestChecklistKeepsLaterNotesAfterBack(t *testing.T) {
 	b.check("the later note stays", `document.querySelector("textarea").value === "Second."`)
 }
 
+func TestChecklistKeepsNotesWhenPrinciplesChange(t *testing.T) {
+	t.Parallel()
+	b := open(t, host(t, harborSite(t)), wide)
+	b.visit(checklistPage + "?domain=lock")
+	b.click(`[data-id="lock P1"] [value=breached]`, `[data-id="lock P2"] [value=breached]`)
+	b.activate(`[data-id="lock P1"] textarea`, "Both are open.")
+	b.activate(`[data-id="lock P2"] textarea`, "Too early.")
+	// As if the earlier site had P2 as P3, and another P1.
+	b.editReview(`review.entries[0].title = "Gates are <Shut>"; review.entries[1].key = "lock P3"`)
+	b.reload()
+	b.click(`[data-id="lock P3"] [value=fine]`)
+	b.reload()
+	b.await(counter + ` === "2 of 3 marked, 1 finding"`)
+	b.check("the note follows its principle", `document.querySelector('[data-id="lock P2"] textarea').value === "Too early."`)
+	const want = "during the review:\n\n- **Gates are \\<Shut>** (breached)\n\n  Both are open."
+	if got := b.copied(`document.querySelector(".copy-findings")`); !strings.HasSuffix(got, want) {
+		t.Errorf("copied %q, which doesn't end with %q", got, want)
+	}
+
+	b.editReview(`review.entries[0].found = null`)
+	b.reload()
+	b.await(counter + ` === "0 of 3 marked"`) // a damaged review doesn't stop the page
+}
+
 func TestChecklistKeepsWhatIntroducesARule(t *testing.T) {
 	t.Parallel()
 	const text = "# Port\n\n## Pitfalls to Avoid\n\nNever do this:\n\n- Sailing in fog.\n\n## Habits\n\n- Tie up.\n"

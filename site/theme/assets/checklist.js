@@ -22,6 +22,8 @@
   for (const section of sections) section.checks = all(".check", section.element).map((e) => readCheck(e, section));
   const checks = sections.flatMap((section) => section.checks);
   const checkOf = new Map(checks.map((check) => [check.element, check]));
+  // The stored findings and notes whose principle was reworded or removed since. They stay in the comment.
+  let orphans = [];
 
   // A check is a principle, or the other mistakes of a domain. The reviewer sets its mark, its note, and the
   // violations that were found.
@@ -39,6 +41,8 @@
       violations,
       isPrinciple: Boolean(id),
       key: id ?? `${section.domain}/other`,
+      domain: section.domain,
+      title: $(".check-head b", element).textContent,
       text: `${names} ${summary.map((part) => part.textContent).join(" ")}`,
       folder: $(".folder", element),
       mark: "",
@@ -177,7 +181,7 @@
   function noteField(check) {
     if (check.noteField) return check.noteField;
     check.noteField = document.createElement("textarea");
-    check.noteField.ariaLabel = `Note on ${$(".check-head b", check.element).textContent}`;
+    check.noteField.ariaLabel = `Note on ${check.title}`;
     check.noteField.placeholder = "Your note: where it is, and what to do";
     check.element.append(check.noteField);
     return check.noteField;
@@ -229,14 +233,16 @@
       marked: touched.filter((check) => check.mark).length,
       findings: touched.filter(isFinding).map(entry),
       remarks: touched.filter((check) => hasNote(check) && !isFinding(check)).map(entry),
+      orphans,
     });
+    const isEmpty = !touched.length && !orphans.length;
     $(".review-result pre").textContent = comment;
-    $(".review-result pre").hidden = !touched.length;
-    $(".review-result .empty").hidden = touched.length > 0;
-    $(".review-result .reset").disabled = !touched.length;
+    $(".review-result pre").hidden = isEmpty;
+    $(".review-result .empty").hidden = !isEmpty;
+    $(".review-result .reset").disabled = isEmpty;
     for (const button of all(".copy-findings")) {
       button.value = comment; // site.js copies it
-      button.disabled = !touched.length;
+      button.disabled = isEmpty;
     }
   }
 
@@ -248,12 +254,22 @@
   let offered = null;
   let syncedAt = Date.now(); // when this page last read or wrote the tab's review
 
+  // toEntry returns what is stored of a check. It throws if the note or the violations are missing.
+  function toEntry({ key, domain, title, mark, note, found, unfolded }) {
+    return { key, domain, title: String(title), mark, note: note.toString(), found: [...found], unfolded };
+  }
+
+  // findCheck goes by the title, because a new version of the site may give the number to another principle.
+  function findCheck(entry) {
+    const namesakes = checks.filter((check) => check.domain === entry.domain && check.title === entry.title);
+    return namesakes.length === 1 ? namesakes[0] : namesakes.find((check) => check.key === entry.key);
+  }
+
   // read returns a review as { time, domains, entries }, or null.
   function read(storage) {
     try {
       const review = JSON.parse(window[storage].getItem(storageKey));
-      const known = new Set(checks.map((check) => check.key));
-      const entries = review.entries.filter((entry) => known.has(entry.key));
+      const entries = review.entries.map(toEntry);
       return { time: review.time, domains: [...review.domains], entries };
     } catch {
       return null; // nothing is stored, or the browser forbids it
@@ -270,7 +286,7 @@
 
   function currentReview() {
     const changed = checks.filter((check) => isTouched(check) || check.unfolded);
-    const entries = changed.map(({ key, mark, note, found, unfolded }) => ({ key, mark, note, found, unfolded }));
+    const entries = [...changed.map(toEntry), ...orphans];
     return { time: Date.now(), domains: chosenDomains(), entries };
   }
 
@@ -284,9 +300,12 @@
 
   // apply adds the entries of a review to the page. A mark that is already there stays, and notes are joined.
   function apply(review) {
-    const entries = new Map(review.entries.map((entry) => [entry.key, entry]));
-    for (const check of checks.filter((check) => entries.has(check.key))) {
-      const entry = entries.get(check.key);
+    for (const entry of review.entries) {
+      const check = findCheck(entry);
+      if (!check) {
+        if (isFinding(entry) || hasNote(entry)) orphans.push(entry);
+        continue;
+      }
       if (!check.mark && !isFinding(check)) {
         check.mark = entry.mark;
         check.found = entry.found;
@@ -317,6 +336,7 @@
   }
 
   function clear() {
+    orphans = [];
     for (const check of checks) {
       setMark(check, "");
       check.note = "";
@@ -417,14 +437,15 @@
   const ownReview = read("sessionStorage");
   if (ownReview) apply(ownReview);
   offered = read("localStorage");
-  if (checks.some(isTouched)) tell("This review has", ownReview, "reset");
+  const hasBegun = checks.some(isTouched) || orphans.length > 0;
+  if (hasBegun) tell("This review has", ownReview, "reset");
   else if (offered) tell("Your last review has", offered, "restore");
 
   const asked = new URLSearchParams(location.search).getAll("domain");
   const target = sections.find((section) => location.hash === `#${section.element.id}`);
   if (target) asked.push(target.domain);
   // The link in the top bar names no domains, so it returns to a review that has begun.
-  const isResumed = !asked.length && checks.some(isTouched);
+  const isResumed = !asked.length && hasBegun;
   pick(isResumed ? ownReview.domains : asked);
   if (picker) picker.open = !chosenDomains().length;
   if (isResumed) choose();

@@ -98,18 +98,29 @@ const comments = (() => {
     const paragraphs = [escapeStart(rule(element))];
     for (const row of rows) paragraphs.push(`Found: ${violation(row)}`);
     if (note.trim()) paragraphs.push(note.trim());
+    return joinItem(marker, paragraphs);
+  }
+
+  function orphanItem({ title, mark, note }) {
+    const name = `**${escape(title)}**${mark === "breached" ? " (breached)" : ""}`;
+    return joinItem("- ", [name, note.trim()].filter(Boolean));
+  }
+
+  function joinItem(marker, paragraphs) {
     const indentation = " ".repeat(marker.length);
     return marker + paragraphs.join("\n\n").replace(/\n(?=.)/g, `\n${indentation}`);
   }
 
   // forReview returns the comment for a whole review. Remarks are the notes on checks that aren't findings.
-  function forReview({ domains, marked, findings, remarks }) {
+  function forReview({ domains, marked, findings, remarks, orphans }) {
     const scope = `${count(marked, "principle")} (${escape(domains.join(", "))})`;
     const result = findings.length ? count(findings.length, "finding") : "no findings";
-    const paragraphs = [`I checked this change against ${scope}, and have ${result}.`];
+    const paragraphs = domains.length ? [`I checked this change against ${scope}, and have ${result}.`] : [];
     for (const [index, finding] of findings.entries()) paragraphs.push(listItem(`${index + 1}. `, finding));
     if (remarks.length) paragraphs.push("Other notes:");
     for (const remark of remarks) paragraphs.push(listItem("- ", remark));
+    if (orphans.length) paragraphs.push("These principles were reworded or removed during the review:");
+    paragraphs.push(...orphans.map(orphanItem));
     return paragraphs.join("\n\n");
   }
 
