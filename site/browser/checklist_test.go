@@ -157,6 +157,10 @@ func TestWholeReview(t *testing.T) {
 		t.Errorf("copied\n%s\nwant\n%s", got, want)
 	}
 
+	if got := b.copied(`document.querySelector(".check-tools [data-copy]")`); !strings.HasSuffix(got, "\n\nSee gate.go:12.\nAdd a guard.") {
+		t.Errorf("the comment for one principle lacks the note: %q", got)
+	}
+
 	b.filter("retries")
 	b.await(shownItems + ` === "lock P3"`)
 }

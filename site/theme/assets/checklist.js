@@ -381,7 +381,7 @@
     if (button.matches("[data-copy]")) {
       // The comment says that the change breaks the principle, so it is also a mark.
       const item = button.closest("[data-id]");
-      button.value = comments.forItem(item); // site.js copies it
+      button.value = comments.forItem(item, check.note); // site.js copies it
       if (item === check.element) setMark(check, "breached");
       else setFound(check, item.dataset.id, true);
     } else {

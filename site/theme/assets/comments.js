@@ -85,11 +85,12 @@ const comments = (() => {
   }
 
   // forItem returns the comment for one principle or violation.
-  function forItem(item) {
+  function forItem(item, note) {
     const check = item.closest(".check");
     const paragraphs = [];
     if (item !== check) paragraphs.push(violation(item));
     if (check.dataset.id) paragraphs.push(`This breaks ${rule(check)}`);
+    if (note.trim()) paragraphs.push(note.trim());
     return escapeStart(paragraphs.join("\n\n"));
   }
 
