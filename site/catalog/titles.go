@@ -24,10 +24,14 @@ func (s *Catalog) DocumentTitle(d *corpus.Document) string {
 }
 
 // ShortTitle returns the part of a title before the dash. For first principles, it returns the part after it.
+// A manifest's title often starts with the name of the project, like that of the README.
 func (s *Catalog) ShortTitle(d *corpus.Document) string {
 	title, rest, ok := strings.Cut(s.DocumentTitle(d), " — ")
-	if ok && d.Kind == corpus.KindFirstPrinciples {
+	switch {
+	case ok && d.Kind == corpus.KindFirstPrinciples:
 		return rest
+	case ok && d.Kind == corpus.KindManifest:
+		return "Manifest"
 	}
 	return title
 }

@@ -51,3 +51,26 @@ func TestAntiPatternsWithoutIDsAndGuidesAreOnThePrinciplePage(t *testing.T) {
 	wantHTML(t, files, "domains/ferry/p1.html", ">Anti-patterns</a>", "Rope for a bolt", "Copied lock", ">Mutexes</a>",
 		"review/anti-patterns.html#v-", "languages/go.html#v-")
 }
+
+func TestChoiceOfDomainsCountsNoZero(t *testing.T) {
+	files := Build(t, corpustest.FS(map[string]string{
+		"core/reasons.md":               "# Reasons\n\n### C1. Correctness\nIt is right.\n\n### C2. Clarity\nIt is clear.\n",
+		"domains/a/first-principles.md": "# Title\n\n### P1. One\nThis derives from `C1 Correctness`.\n",
+		"review/anti-patterns.md":       "# Anti-patterns\n\n| Anti-pattern | Breaches |\n|---|---|\n| Guesswork | C1 |\n",
+	}))
+	page := ContentOf(t, files, "review/checklists.html")
+	if !strings.Contains(page, "Guesswork") || !strings.Contains(page, "<small>1<") || strings.Contains(page, "<small>0<") {
+		t.Errorf("the core's tile should have no count, and the domain's should have one:\n%s", page)
+	}
+}
+
+func TestManifestHasItsOwnNameInTheMenu(t *testing.T) {
+	files := Build(t, corpustest.FS(map[string]string{
+		"README.md":                     "# Harbor\n\nRules.\n",
+		"MANIFEST.md":                   "# Harbor — List of Documents\n\n- `domains/a/first-principles.md`\n",
+		"domains/a/first-principles.md": "# Title\n\n### P1. One\nFirst.\n",
+	}))
+	if page := ContentOf(t, files, "readme.html"); !strings.Contains(page, ">Manifest</a>") {
+		t.Errorf("the menu doesn't name the manifest:\n%s", page)
+	}
+}
