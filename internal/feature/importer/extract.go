@@ -237,7 +237,8 @@ func (e *extractor) copyTraces() {
 	}
 }
 
-// copyRegisters copies each register that has a row for the chosen domains, without its other rows.
+// copyRegisters copies each register that has a row for the chosen domains, without its other rows. Plans in a
+// hidden folder stay in the source.
 func (e *extractor) copyRegisters() {
 	needed := map[*corpus.Document]bool{}
 	deletions := map[*corpus.Document][]diag.Edit{}
@@ -264,7 +265,7 @@ func (e *extractor) copyRegisters() {
 		}
 	}
 	for _, d := range slices.Backward(e.Corpus.Documents) { // the source's own files first
-		if needed[d] && e.copied[d.Path] == "" {
+		if needed[d] && e.copied[d.Path] == "" && !d.InHiddenFolder() {
 			content, _ := diag.Apply(d.File, deletions[d])
 			e.add(d.Path, source.NewFile(d.Path, content).Text)
 		}
