@@ -227,8 +227,14 @@ func (c *Corpus) documentAt(text string) string {
 // looksLikePath reports whether a text can only mean a document or a domain of the corpus.
 func (c *Corpus) looksLikePath(text string) bool {
 	root, rest, _ := strings.Cut(text, "/")
-	isMarkdown := source.IsMarkdown(text) || path.Ext(text) == ""
-	return rest != "" && slices.Contains(c.roots, root) && isMarkdown && !strings.ContainsAny(text, " ,*{<…")
+	if rest == "" || config.Hidden(text) || strings.ContainsAny(text, " ,*{<…:") {
+		return false
+	}
+	if slices.Contains(c.roots, root) {
+		return source.IsMarkdown(text) || path.Ext(text) == ""
+	}
+	// The core document can be in any folder, which is gone if that was its only file.
+	return config.DomainOf(text) != "" || (root == c.CoreFolder() && source.IsMarkdown(text))
 }
 
 // folderNamed returns the existing folder whose path is a text with a slash, or "".

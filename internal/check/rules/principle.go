@@ -254,6 +254,13 @@ func principleNoneDefined(p *check.Pass, d *corpus.Document) {
 			Say("this document doesn't define any principles").
 			Help("define each principle under a heading such as “### P1. Title”"))
 	}
+	namesCore := func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToCore }
+	mayBeCore := d.Kind == corpus.KindPage && config.DomainOf(d.Path) != "" && len(d.Principles) == 0
+	if mayBeCore && p.Corpus.Core == nil && slices.ContainsFunc(d.References, namesCore) {
+		p.Report(diag.At(d.File, TitleSpan(d), d.Path).InfoIf(true).
+			Say("no heading here defines a core principle, so their numbers and titles aren't checked").
+			Help("define each core principle under a heading such as “### C1. Title”"))
+	}
 }
 
 func principleUnapplied(p *check.Pass, d *corpus.Document) {
