@@ -127,12 +127,35 @@ func traceSchema() *Schema {
 func (d *Document) principleColumn(t *parse.Table) int {
 	for _, row := range t.Rows {
 		for i := 0; i+1 < len(row.Cells); i++ {
-			if startsWithCore(row.Cells[i+1]) && d.leadingPrinciple(row.Cells[i]) != nil {
+			if d.startsTrace(row, i) {
 				return i
 			}
 		}
 	}
 	return -1
+}
+
+func (d *Document) startsTrace(row *parse.Row, column int) bool {
+	return startsWithCore(row.Cells[column+1]) && d.leadingPrinciple(row.Cells[column]) != nil
+}
+
+// TraceCellsIn returns the cell with the principle of each trace row in a generated block.
+func (d *Document) TraceCellsIn(g *parse.Generated) []*parse.Block {
+	var cells []*parse.Block
+	for _, t := range d.Tables {
+		if !g.Span.Contains(t.Span.Start) {
+			continue
+		}
+		for _, row := range t.Rows {
+			for i := 0; i+1 < len(row.Cells); i++ {
+				if d.startsTrace(row, i) {
+					cells = append(cells, row.Cells[i])
+					break
+				}
+			}
+		}
+	}
+	return cells
 }
 
 func startsWithCore(cell *parse.Block) bool {

@@ -54,6 +54,35 @@ func Find(c *corpus.Corpus, render Renderer) []*Block {
 // Stale reports whether the block is outdated. A change of layout doesn't count: see [parse.SameContent].
 func (b *Block) Stale() bool { return !parse.SameContent(b.Have, b.Want) }
 
+// ShouldRewrite reports whether the block is outdated, and may be replaced. It may not if it has a hand-written trace,
+// because that row may be the only record.
+func (b *Block) ShouldRewrite() bool { return b.Stale() && b.HandWrittenTrace() == nil }
+
+// HandWrittenTrace returns the principle's cell in the first trace row that atelier didn't write, or nil. An outdated
+// row is atelier's if it is below the notice, and its principle is a link.
+func (b *Block) HandWrittenTrace() *parse.Block {
+	cells := b.Document.TraceCellsIn(b.Generated)
+	if len(cells) == 0 {
+		return nil
+	}
+	file := b.Document.File
+	hasNotice := strings.Contains(plaintext.OneLine(file.Text[b.Span.Start:cells[0].Span.Start]), notice)
+	isCurrent := map[string]bool{}
+	for _, row := range b.rows(b.Want) {
+		isCurrent[row.Have] = true
+	}
+	for _, cell := range cells {
+		_, isLinked := cell.Prose.InLink(0)
+		if hasNotice && isLinked {
+			continue
+		}
+		if line := file.Slice(file.LineSpan(file.Line(cell.Span.Start))); !isCurrent[parse.UnpadRow(line)] {
+			return cell
+		}
+	}
+	return nil
+}
+
 // Edit returns the edit that brings the block up to date.
 func (b *Block) Edit() diag.Edit { return diag.Edit{File: b.Document.File, Span: b.Span, Text: b.Want} }
 

@@ -16,7 +16,7 @@ var Checks = check.Catalog{
 	Rules: []*check.Rule{
 		{
 			Name:     "generated/markers",
-			Summary:  "the markers of a generated block are unpaired, or have an unknown name",
+			Summary:  "the markers of a generated block are unpaired, misnamed, or misplaced",
 			Severity: diag.Error,
 			Tier:     diag.TierComparisons,
 			Document: unknownBlocks,

@@ -67,7 +67,7 @@ func (g *Generator) Changes(c *corpus.Corpus, fsys fs.FS) ([]source.Change, erro
 	existing := map[string]bool{} // the names of existing blocks
 	for _, b := range genblock.Find(c, g.render) {
 		existing[b.Name] = true
-		if b.Stale() {
+		if b.ShouldRewrite() {
 			edits = append(edits, b.Edit())
 		}
 	}
@@ -123,7 +123,7 @@ func Refresh(c *corpus.Corpus) []source.Change {
 	var edits []diag.Edit
 	for _, g := range generators {
 		for _, b := range genblock.Find(c, g.render) {
-			if b.Stale() && !b.Document.Imported() {
+			if b.ShouldRewrite() && !b.Document.Imported() {
 				edits = append(edits, b.Edit())
 			}
 		}

@@ -25,13 +25,20 @@ func generatedMarkers(p *check.Pass) {
 	for _, found := range p.Forward() {
 		found.About(found.File.Path)
 	}
+	for _, b := range slices.Concat(matrix.Blocks(p.Corpus), review.Blocks(p.Corpus)) {
+		if cell := b.HandWrittenTrace(); cell != nil {
+			p.Report(diag.At(b.Document.File, rules.CellSpan(cell), b.Name).
+				Say("this hand-written trace is inside the generated block “%s”, so it doesn't count", b.Name).
+				Help("put your own rows outside the markers; until then, atelier doesn't update the block"))
+		}
+	}
 }
 
 func generatedStale(p *check.Pass) {
 	staleMatrix(p)
 	staleAgentFiles(p)
 	for _, b := range review.Blocks(p.Corpus) {
-		if b.Stale() {
+		if b.ShouldRewrite() {
 			p.Report(staleAt(b, b.Differences()[0], "atelier review update"))
 		}
 	}
@@ -90,7 +97,7 @@ func staleAt(b *genblock.Block, row genblock.Difference, command string) *diag.D
 
 func staleMatrix(p *check.Pass) {
 	for _, b := range matrix.Blocks(p.Corpus) {
-		if b.Stale() {
+		if b.ShouldRewrite() {
 			staleRows(p, b)
 		}
 	}
