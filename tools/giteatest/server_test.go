@@ -2,6 +2,7 @@ package giteatest
 
 import (
 	"bytes"
+	"context"
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
@@ -62,7 +63,13 @@ func startServer(t *testing.T, programs string) *server {
 	s.token = words[len(words)-1]
 
 	var log bytes.Buffer
-	web := exec.Command(gitea, "-c", config, "web")
+	ctx := t.Context()
+	if deadline, ok := t.Deadline(); ok { // a test that times out runs no cleanup
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, deadline.Add(-5*time.Second))
+		t.Cleanup(cancel)
+	}
+	web := exec.CommandContext(ctx, gitea, "-c", config, "web")
 	web.Dir = dir
 	web.Env = s.env
 	web.Stdout = &log
@@ -70,8 +77,7 @@ func startServer(t *testing.T, programs string) *server {
 	web.WaitDelay = 5 * time.Second
 	check(t, web.Start())
 	t.Cleanup(func() {
-		_ = web.Process.Kill() // fails if Gitea has ended already
-		_ = web.Wait()
+		_ = web.Wait() // the end of the context has killed it
 		if t.Failed() {
 			t.Logf("the log of Gitea:\n%s", &log)
 		}
