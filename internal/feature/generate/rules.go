@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
@@ -176,16 +175,4 @@ func matrixMissingDomain(p *check.Pass) {
 		Say("the matrix has no rows for %s", plaintext.List(names, "and")).
 		Help("run atelier matrix to append them; your own rows stay as they are").
 		Correct("append the rows", block.Span, block.Text))
-}
-
-// generatingCommand returns the command that creates a generated document, or "".
-func generatingCommand(cfg *config.Config, name string) string {
-	for _, g := range generators {
-		for _, page := range g.pages {
-			if path.Join(g.folder(cfg), page.Name) == name {
-				return g.Command
-			}
-		}
-	}
-	return ""
 }
