@@ -30,7 +30,7 @@ func (d *Document) lacksBase() bool {
 	if d.Header == nil || d.Header.Base == nil {
 		return false
 	}
-	base := d.Header.Base.Path
+	base := DocumentPath(d.Header.Base.Path)
 	return config.DomainOf(base) != "" && d.corpus.byPath[base] == nil
 }
 
