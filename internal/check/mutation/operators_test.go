@@ -176,7 +176,21 @@ var violationFaults = []Operator{
 		if len(d.ViolationTables) != 1 {
 			return nil
 		}
-		m := replace(d, d.ViolationTables[0].Span, "There are no rows yet.")
+		// If only the table uses a principle of the header, deleting it is a second mistake.
+		table := d.ViolationTables[0].Span
+		usedElsewhere := map[*corpus.Principle]bool{}
+		for _, ref := range d.References {
+			inHeader := d.Header != nil && d.Header.Span.Contains(ref.Span.Start)
+			if ref.Principle != nil && !inHeader {
+				usedElsewhere[ref.Principle] = usedElsewhere[ref.Principle] || !table.Contains(ref.Span.Start)
+			}
+		}
+		for _, used := range usedElsewhere {
+			if !used && d.Header != nil {
+				return nil
+			}
+		}
+		m := replace(d, table, "There are no rows yet.")
 		return []Mutant{at(m, d.ViolationTables[0].Section.Span.Start)}
 	})},
 	{"violation/uncovered-principle", eachPrinciple(func(p *corpus.Principle) []Mutant {
