@@ -117,6 +117,36 @@ func TestDownloadKeepsTheTokenOnItsHost(t *testing.T) {
 	}
 }
 
+// Other users of a runner can read the arguments of a process.
+func TestDownloadKeepsTheTokenOutOfArguments(t *testing.T) {
+	release := newFakeRelease(t)
+	release.write("curl", "#!/bin/sh\necho \"curl $*\"\nexit 22\n")
+	output, _ := release.install("PATH="+release.dir+":"+os.Getenv("PATH"), "ATELIER_TOKEN=secret",
+		"ATELIER_RELEASE=https://example.org/v1")
+	if !strings.Contains(output, "example.org/v1/checksums.txt") || strings.Contains(output, "secret") {
+		t.Error(output)
+	}
+}
+
+// Without a token, a host answers with status 404, or with its page to sign in.
+func TestDownloadSaysThatAPrivateReleaseNeedsAToken(t *testing.T) {
+	release := newFakeRelease(t)
+	for _, status := range []int{http.StatusNotFound, http.StatusOK} {
+		host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if _, ok := r.Header["Authorization"]; ok {
+				t.Error("the request has an empty token")
+			}
+			w.WriteHeader(status)
+			fmt.Fprint(w, "<html>Sign in</html>")
+		}))
+		output, err := release.install("ATELIER_RELEASE=" + host.URL)
+		host.Close()
+		if err == nil || !strings.Contains(output, "needs ATELIER_TOKEN") {
+			t.Errorf("status %d: %v: %s", status, err, output)
+		}
+	}
+}
+
 func TestDownloadFromPrivateGitHub(t *testing.T) {
 	release := newFakeRelease(t)
 	release.write("gh", "#!/bin/sh\necho \"$GH_TOKEN: $*\"\ncp \"${0%/gh}/$7\" \"$9\"\n")
