@@ -233,11 +233,18 @@ func (tr *trial) comment(t *testing.T) {
 	j.base = "main"
 	j.skip = "Check the documents"
 	j.expressions = map[string]string{"github.token": tr.token, "github.event.pull_request.number": "1"}
-	if log, err := tr.runJob(t, j); err != nil {
-		t.Fatalf("%v:\n%s", err, log)
+	withoutCode := j
+	withoutCode.base = "topic"
+	for _, j := range []job{withoutCode, j} {
+		if log, err := tr.runJob(t, j); err != nil {
+			t.Fatalf("%v:\n%s", err, log)
+		}
 	}
 	var comments []struct{ Body string }
 	tr.api(t, "GET", rules+"/issues/1/comments", nil, &comments)
+	if len(comments) != 1 {
+		t.Fatalf("only the change with code needs a comment: %q", comments)
+	}
 	body := fmt.Sprint(comments)
 	wantText(t, body, "- [ ] **One Gate at a Time**")
 	tr.get(t, firstMatch(t, `\]\((.*?)\)`, body))

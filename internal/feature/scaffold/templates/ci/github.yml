@@ -23,6 +23,7 @@ jobs:
           fetch-depth: 0 # for --since
           persist-credentials: false
       - name: Check the documents
+        id: check
         run: |
           trap 'sleep 1' EXIT # otherwise, a runner in host mode can lose the end of a red log
           atelier check --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"}
