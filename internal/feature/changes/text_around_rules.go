@@ -88,7 +88,8 @@ func (c *comparison) compareExcerpt(old, now *corpus.Document, before, after *ex
 // excerpts returns the text of a document outside its generated blocks, in no particular order.
 func excerpts(d *corpus.Document) (all []*excerpt) {
 	add := func(span source.Span, text string) {
-		if text = plaintext.OneLine(text); text != "" {
+		text = plaintext.OneLine(text)
+		if text != "" {
 			all = append(all, &excerpt{span, text})
 		}
 	}
