@@ -86,13 +86,17 @@ var computedCells = regexp.MustCompile(`(\| *(\d+|none|C\d+(, C\d+)*)? *)+\|`)
 // Other lines don't change.
 func RowLabel(line string) string { return computedCells.ReplaceAllString(line, "|") }
 
-// Totals counts the rows of the principles matrix: "190 mappings in 19 domains". Blocks don't
+// Totals counts the traces in the principles matrix: "190 mappings in 19 domains". Blocks don't
 // contain totals, because any two branches that add a principle would both change them.
 func Totals(c *corpus.Corpus) string {
-	domains := collection(c, false)
+	domains := xslices.Filter(collection(c, false), (*corpus.Domain).HasTraces)
 	mappings := 0
 	for _, d := range domains {
-		mappings += len(d.Principles)
+		for _, p := range d.Principles {
+			if len(p.CoreNumbers()) > 0 {
+				mappings++
+			}
+		}
 	}
 	return plaintext.Count(mappings, "mapping") + " in " + plaintext.Count(len(domains), "domain")
 }

@@ -224,3 +224,11 @@ func TestTitlesAreEscaped(t *testing.T) {
 		t.Errorf("the row shows %q", doc.Tables[0].Rows[0].Cells[0].Prose.Text)
 	}
 }
+
+func TestTotalsCountOnlyTraces(t *testing.T) {
+	files := whole()
+	files["domains/alpha/first-principles.md"] += "\n### P3. Untraced\nIt has no reason.\n"
+	if got := Totals(load(t, files)); got != "2 mappings in 1 domain" {
+		t.Errorf("got %q", got)
+	}
+}
