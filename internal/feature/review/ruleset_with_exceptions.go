@@ -50,10 +50,13 @@ type UnknownError struct {
 
 func (e *UnknownError) Error() string { return fmt.Sprintf("no %s is named %q", e.What, e.Name) }
 
-// Suggest adds the most similar name to an [UnknownError]. It returns other errors as they are.
+// Suggest adds the most similar name to an [UnknownError]. It returns other errors as they are. A name with
+// another number is another rule, so it is never suggested.
 func Suggest(err error) error {
 	if unknown, ok := errors.AsType[*UnknownError](err); ok {
-		return fmt.Errorf("%w%s", err, fuzzy.DidYouMean(unknown.Name, unknown.Candidates))
+		hasSameNumbers := func(name string) bool { return fuzzy.SameNumbers(name, unknown.Name) }
+		candidates := xslices.Filter(unknown.Candidates, hasSameNumbers)
+		return fmt.Errorf("%w%s", err, fuzzy.DidYouMean(unknown.Name, candidates))
 	}
 	return err
 }
