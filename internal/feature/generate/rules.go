@@ -20,11 +20,23 @@ import (
 	"atelier/internal/parse"
 )
 
+// generatedBlocks has the blocks of the corpus with their expected text, which is slow to render.
+type generatedBlocks struct {
+	matrix, review []*genblock.Block
+}
+
+func blocksOf(p *check.Pass) generatedBlocks {
+	return check.Shared(p, func(c *corpus.Corpus) generatedBlocks {
+		return generatedBlocks{matrix: matrix.Blocks(c), review: review.Blocks(c)}
+	})
+}
+
 func generatedMarkers(p *check.Pass) {
 	for _, found := range p.Forward() {
 		found.About(found.File.Path)
 	}
-	for _, b := range slices.Concat(matrix.Blocks(p.Corpus), review.Blocks(p.Corpus)) {
+	blocks := blocksOf(p)
+	for _, b := range slices.Concat(blocks.matrix, blocks.review) {
 		if cell := b.HandWrittenTrace(); cell != nil {
 			p.Report(diag.At(b.Document.File, rules.CellSpan(cell), b.Name).
 				Say("this hand-written trace is inside the generated block “%s”, so it doesn't count", b.Name).
@@ -36,7 +48,7 @@ func generatedMarkers(p *check.Pass) {
 func generatedStale(p *check.Pass) {
 	staleMatrix(p)
 	staleAgentFiles(p)
-	for _, b := range review.Blocks(p.Corpus) {
+	for _, b := range blocksOf(p).review {
 		if b.ShouldRewrite() {
 			p.Report(staleAt(b, b.Differences()[0], "atelier review update"))
 		}
@@ -95,7 +107,7 @@ func staleAt(b *genblock.Block, row genblock.Difference, command string) *diag.D
 }
 
 func staleMatrix(p *check.Pass) {
-	for _, b := range matrix.Blocks(p.Corpus) {
+	for _, b := range blocksOf(p).matrix {
 		if b.ShouldRewrite() {
 			staleRows(p, b)
 		}
@@ -160,7 +172,7 @@ func matrixMissingDomain(p *check.Pass) {
 		return
 	}
 	listsPrinciples := func(b *genblock.Block) bool { return b.Name == matrix.Principles }
-	hasBlock := slices.ContainsFunc(matrix.Blocks(c), listsPrinciples)
+	hasBlock := slices.ContainsFunc(blocksOf(p).matrix, listsPrinciples)
 	missing := matrix.GeneratedDomains(c)
 	if hasBlock || len(missing) == 0 || len(d.Markers) > 2*len(d.Generated) || d.HidesText() {
 		return // broken markers and hidden text have their own findings
