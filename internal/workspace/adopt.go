@@ -23,7 +23,7 @@ import (
 
 // An Adoption is the plan for setting up atelier in an existing repository. It doesn't include the baseline.
 type Adoption struct {
-	// Proposals are the ways to read the rules in the named paths, the best one first. There are none if the settings
+	// Proposals are the ways to read the rules in the named paths, the best one first. It is empty if the settings
 	// already have an entry for these paths.
 	Proposals []scaffold.Proposal
 	// Survey shows the rules in the named paths, or in all files of the entries if no path is named. It is nil if there

@@ -30,8 +30,8 @@ func TestFromRemote(t *testing.T) {
 		"/srv/rules.git":                       "",
 		"../rules":                             "",
 		"./ab:c":                               "",
-		"C:/work/rules":                        "",
-		`C:\work\rules`:                        "",
+		"C:/team/rules":                        "",
+		`C:\team\rules`:                        "",
 		"":                                     "",
 	} {
 		if got := FromRemote(remote); got != want {
