@@ -44,8 +44,6 @@ site:
         - docs/commands.md
         - docs/settings.md
         - docs/format.md
-        - docs/links.md
-        - docs/markdown.md
         - docs/rules
     - For contributors:
         - docs/architecture.md

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"path"
 	"slices"
 
 	"atelier/internal/base/diag"
@@ -11,7 +10,7 @@ import (
 )
 
 // withoutHidden returns the corpus without its unlisted documents and, unless showDrafts is set, without its drafts.
-// It also takes them out of the manifest, SUMMARY.md, and generated blocks, which would repeat their titles and rules.
+// It also takes them out of the manifest and generated blocks, which would repeat their titles and rules.
 func withoutHidden(c *corpus.Corpus, showDrafts bool) *corpus.Corpus {
 	hidden := func(d *corpus.Document) corpus.Visibility {
 		if d.InHiddenFolder() && d.Path == c.Config.Roadmap {
@@ -26,7 +25,7 @@ func withoutHidden(c *corpus.Corpus, showDrafts bool) *corpus.Corpus {
 	if !slices.ContainsFunc(c.Documents, isHidden) {
 		return c
 	}
-	changes := diag.Changes(listEntries(c, isHidden))
+	changes := diag.Changes(withoutNames(c, isHidden))
 	visible := c.Hiding(hidden, changes)
 	if blocks := generate.Refresh(visible); len(blocks) > 0 {
 		return c.Hiding(hidden, source.MergeChanges(append(changes, blocks...)...))
@@ -34,24 +33,14 @@ func withoutHidden(c *corpus.Corpus, showDrafts bool) *corpus.Corpus {
 	return visible
 }
 
-// listEntries returns the edits that delete some documents from the manifest and from each SUMMARY.md.
-func listEntries(c *corpus.Corpus, matches func(*corpus.Document) bool) (edits []diag.Edit) {
-	if c.Manifest != nil {
-		for _, row := range c.Manifest.Names {
-			if d := c.Document(row.Path); d != nil && matches(d) {
-				edits = append(edits, withoutName(c.Manifest.Document.File, row))
-			}
-		}
+// withoutNames returns the edits that delete some documents from the manifest.
+func withoutNames(c *corpus.Corpus, matches func(*corpus.Document) bool) (edits []diag.Edit) {
+	if c.Manifest == nil {
+		return nil
 	}
-	for _, d := range c.Local().Documents {
-		if path.Base(d.Path) != "SUMMARY.md" {
-			continue
-		}
-		for _, ref := range d.References {
-			if ref.Link != nil && ref.Target != nil && matches(ref.Target) {
-				// A chapter without a page keeps the chapters below it in their place.
-				edits = append(edits, diag.Edit{File: d.File, Span: ref.Link.Whole, Text: "[…]()"})
-			}
+	for _, row := range c.Manifest.Names {
+		if d := c.Document(row.Path); d != nil && matches(d) {
+			edits = append(edits, withoutName(c.Manifest.Document.File, row))
 		}
 	}
 	return edits

@@ -36,9 +36,6 @@ See [the topic](../sample/long-topic.md), sample P2, and ![a picture](../../img/
 # Notes
 
 [Soon](plan.md)
--- review/SUMMARY.md --
-- [Quokka](plan.md)
-  - [Notes](notes.md)
 -- review/checklists.md --
 # Checklists
 
@@ -86,7 +83,7 @@ func TestDraftsAreOnlyInThePreview(t *testing.T) {
 }
 
 func TestFormsOfTheDraftFlag(t *testing.T) {
-	for _, flag := range []string{"# Not before May\ndraft: true", "Draft: True"} {
+	for _, flag := range []string{"# Not before May\ndraft: true", "Draft: True", "published: false", "draft: true\ntitle: ["} {
 		files := BuildWith(t, Archive(withHiddenDocuments(flag)), allExports())
 		if leaks := filesWith(files, "quokka"); len(leaks) > 0 {
 			t.Errorf("with %q, a draft is in %v", flag, leaks)
@@ -95,7 +92,7 @@ func TestFormsOfTheDraftFlag(t *testing.T) {
 }
 
 func TestUnlistedPagesAreInNoList(t *testing.T) {
-	files := BuildWith(t, Archive(withHiddenDocuments("sidebar: {hidden: true}")), allExports())
+	files := BuildWith(t, Archive(withHiddenDocuments("unlisted: true")), allExports())
 	pages := []string{"domains/other/next.html", "review/plan.html"}
 	if got := filesWith(files, "quokka"); !slices.Equal(got, pages) {
 		t.Errorf("the text of unlisted pages is in %v", got)

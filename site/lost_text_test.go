@@ -29,7 +29,7 @@ Ferries cross the sound.
 
 Why: This derives from C1 (a ramp can open). Pilots insist on it (since the storm).
 
-#### Bolts {#bolts}
+#### Bolts
 
 Grease them every week.[^grease] <a id="by-hand"></a>Replace the bent ones.
 

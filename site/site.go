@@ -21,8 +21,7 @@ import (
 
 // Options configure a build.
 type Options struct {
-	// Title defaults to the name in another generator's configuration, or else to "Principles". Without principles,
-	// it falls back to the title of the home page or "Documents".
+	// Title defaults to "Principles". Without principles, it defaults to the title of the home page or "Documents".
 	Title string
 	// Findings are shown on the pages of their documents.
 	Findings []*diag.Diagnostic

@@ -15,8 +15,6 @@ type Base struct {
 	Corpus *corpus.Corpus
 	// Baseline is the baseline of that revision, or nil.
 	Baseline *Baseline
-	// NewlyIgnored, if set, returns the paths that git ignores because of a pattern that the change adds.
-	NewlyIgnored func(paths []string) map[string]bool
 }
 
 // compareWithBase runs the chosen rules that compare a corpus with its base. Only the settings of the base

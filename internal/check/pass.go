@@ -124,8 +124,7 @@ func (p *Pass) isUncertain(d *diag.Diagnostic) bool {
 		return false
 	}
 	isFixture := IsFixture(d.File.Path) || (testPath.MatchString(d.File.Path) && p.rule.Group() != "link")
-	assumesGFM := p.rule.Syntax || p.rule.Group() == "markdown"
-	return p.rule.Heuristic || isFixture || (assumesGFM && p.Corpus.HasOwnMarkdown(d.File.Path))
+	return p.rule.Heuristic || isFixture
 }
 
 // Forward reports this rule's problems from reading the files. It returns the findings so far.

@@ -28,8 +28,6 @@ type Rule struct {
 	Stage Stage
 	// OptIn means that the rule runs only if the configuration gives it a severity.
 	OptIn bool
-	// Syntax marks a rule that assumes GitHub's Markdown syntax, like the "markdown" group.
-	Syntax bool
 	// Heuristic marks a rule that guesses, and so is often wrong in trees without domains.
 	Heuristic bool
 	// MeansUnchecked marks a rule whose findings say that other checks are off, because atelier doesn't read a file

@@ -95,12 +95,9 @@ type nameIndex struct {
 type fileIndex struct {
 	tree        *filetree.Tree
 	byPath      map[string]*Document
-	generators  map[string]*Generator       // by content folder
 	paths       func() *pathIndex           // for suggestions
 	filesByName func() map[string][]string  // [filetree.Tree.FilesByName]
 	indexes     func() map[string]*Document // [Corpus.findIndexes]
-	routes      func() map[string]*Document // [Corpus.indexRoutes]
-	anchorKeys  *sync.Map                   // [Corpus.anchorsByKey]
 
 	phases         func() []*RoadmapPhase // [Corpus.readPhases]
 	milestone      func() milestone       // [Corpus.readCurrentMilestone]

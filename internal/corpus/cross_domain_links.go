@@ -29,7 +29,7 @@ func (d *Document) Crossings() []Crossing {
 		return nil
 	}
 	var out []Crossing
-	for _, ref := range slices.Concat(d.References, d.OtherReferences) {
+	for _, ref := range slices.Concat(d.References, d.BareURLs) {
 		// The link, the label's definition, or the path has a reference of its own.
 		countsElsewhere := ref.InLink || ref.usesLabel || (ref.scope != nil && ref.scope.byPath)
 		if ref.Generated || ref.Role == Defines || countsElsewhere {

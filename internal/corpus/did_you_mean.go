@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 	"unicode/utf8"
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/source"
-	"atelier/internal/base/xslices"
 )
 
 // Suggestion returns the path, anchor, or id that a broken reference probably means, or "". The
@@ -125,22 +125,6 @@ func (c *Corpus) indexPaths() *pathIndex {
 	return index
 }
 
-// markGitIgnored marks a site's links to git-ignored files as unsure, because its build may create them.
-// A missing Markdown file is always an error.
-func (c *Corpus) markGitIgnored(lost []*Reference) {
-	lost = xslices.Filter(lost, func(ref *Reference) bool {
-		return ref.AsPage && !ref.Unverifiable && !source.IsMarkdown(ref.Path)
-	})
-	git, ok := c.tree.FS().(RepositoryFS)
-	if !ok || len(lost) == 0 {
-		return
-	}
-	ignored := git.WouldIgnore(xslices.Map(lost, func(ref *Reference) string { return ref.Path }))
-	for _, ref := range lost {
-		ref.Unverifiable = ref.Unverifiable || ignored[ref.Path]
-	}
-}
-
 // A pathSearch looks for the path that a reference meant.
 type pathSearch struct {
 	*pathIndex
@@ -181,7 +165,7 @@ func replacesPart(a, b string) bool {
 // folder or the name is right. For "api/rset.md", it tries similar names in api/, then "rset.md" in
 // a similar folder, and then the only "rset.md" anywhere.
 func (s *pathSearch) nearest(name string) string {
-	page := isPageURL(name)
+	page := !strings.ContainsFunc(path.Ext(name), unicode.IsLetter) // it lacks an extension
 	if rest, ok := strings.CutSuffix(name, ".html"); ok {
 		name = rest
 		page = true

@@ -42,8 +42,8 @@ type Document struct {
 	MalformedLinks []MalformedLink
 	// MalformedLinkDefs are the malformed definitions of labels in use, at most one per paragraph.
 	MalformedLinkDefs []parse.MalformedLinkDef
-	// OtherReferences are links that only another site generator would render, and bare URLs of the repository.
-	OtherReferences []*Reference
+	// BareURLs are the URLs without brackets that name a file of the repository. They aren't in References.
+	BareURLs []*Reference
 	// Phases are the P-numbers that mean a phase of the roadmap.
 	Phases []*parse.Mention
 	// WithoutDomain are the bare P-numbers that stay text, because no cell or heading names exactly one domain.
@@ -149,4 +149,15 @@ func (d *Document) ViolationRowAt(start int) *Violation {
 		return nil
 	}
 	return d.ViolationRows[i]
+}
+
+// HeadingWithAnchor returns the heading that has an anchor, or nil.
+func (d *Document) HeadingWithAnchor(id string) *parse.Section {
+	span, found := d.Anchors.Lookup(id)
+	compare := func(h *parse.Section, at int) int { return h.Span.End - at }
+	i, _ := slices.BinarySearchFunc(d.Sections, span.Start, compare)
+	if found && i < len(d.Sections) && d.Sections[i].Anchor == id {
+		return d.Sections[i]
+	}
+	return nil
 }

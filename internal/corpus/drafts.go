@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -28,29 +29,37 @@ const (
 	Draft
 )
 
-// draftLine finds the flag in front matter that has a mistake elsewhere, which must not publish a draft.
-var draftLine = regexp.MustCompile(`(?m)^draft *[:=] *true\b`)
-
 // Visibility returns what the author chose for the document, usually in its front matter.
 func (d *Document) Visibility() Visibility {
-	hasAny := func(keys map[string]string) bool {
-		for key, hiding := range keys {
-			if value := parse.NestedValue(d.Front.Values, key); value != nil && fmt.Sprint(value) == hiding {
-				return true
-			}
-		}
-		return false
-	}
-	isInvalidDraft := d.Front.Values == nil && draftLine.MatchString(d.File.Slice(d.Front.Span))
 	switch {
-	case hasAny(draftKeys), isInvalidDraft, strings.Contains("/"+d.Path, "/"+draftsFolder+"/"):
+	case d.isDraft():
 		return Draft
-	case hasAny(unlistedKeys):
+	case d.frontMatterHas("unlisted", "true"):
 		return Unlisted
-	case hasAny(unsearchedKeys):
+	case d.frontMatterHas("search", "false"):
 		return Unsearched
 	}
 	return Listed
+}
+
+func (d *Document) frontMatterHas(key, value string) bool {
+	return d.Front.Values[key] != nil && fmt.Sprint(d.Front.Values[key]) == value
+}
+
+var (
+	// plusBlock matches front matter between "+++" lines, which GitHub shows as text.
+	plusBlock = regexp.MustCompile(`\A\+\+\+[ \t]*\n(?s:.*?)\n[ \t]*\+\+\+`)
+	draftLine = regexp.MustCompile(`(?mi)^[ \t"']*(?:draft[ \t"']*[:=][ \t"']*true|published[ \t"']*[:=][ \t"']*false)\b`)
+)
+
+// isDraft also searches front matter that has a mistake or isn't YAML, because neither must publish a draft.
+func (d *Document) isDraft() bool {
+	isMarked := d.frontMatterHas("draft", "true") || d.frontMatterHas("Draft", "true") ||
+		d.frontMatterHas("published", "false")
+	if d.Front.Values == nil {
+		isMarked = draftLine.MatchString(cmp.Or(d.File.Slice(d.Front.Span), plusBlock.FindString(d.File.Text)))
+	}
+	return isMarked || strings.Contains("/"+d.Path, "/_drafts/")
 }
 
 // Status returns the status that the document states. A draft of the site has the stage "draft".

@@ -17,9 +17,8 @@ func newCorpus(t *filetree.Tree, cfg *config.Config, documents []*parse.Document
 	c := &Corpus{
 		Config: cfg,
 		fileIndex: fileIndex{
-			tree:       t,
-			generators: findGenerators(t, cfg),
-			byPath:     map[string]*Document{},
+			tree:   t,
+			byPath: map[string]*Document{},
 		},
 		nameIndex: nameIndex{
 			domainName:   map[string]*Domain{},
@@ -40,11 +39,9 @@ func newCorpus(t *filetree.Tree, cfg *config.Config, documents []*parse.Document
 	c.inverse = sync.OnceValue(c.index)
 	c.repository = sync.OnceValue(c.listRepository)
 	c.indexes = sync.OnceValue(c.findIndexes)
-	c.routes = sync.OnceValue(c.indexRoutes)
 	c.phases = sync.OnceValue(c.readPhases)
 	c.milestone = sync.OnceValue(c.readCurrentMilestone)
 	c.skippedAnchors = new(sync.Map)
-	c.anchorKeys = new(sync.Map)
 	for _, syntax := range documents {
 		d := &Document{Document: syntax, Path: syntax.File.Path, Kind: KindPage, corpus: c}
 		c.Documents = append(c.Documents, d)

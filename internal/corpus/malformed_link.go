@@ -20,12 +20,8 @@ func (r *resolver) readMalformedLinks() {
 	var labels []MalformedLink
 	for _, l := range d.SuspectLinks {
 		switch {
-		case placeholder(l.Destination):
 		case l.InHTML:
 			d.MalformedLinks = append(d.MalformedLinks, MalformedLink{MalformedLink: l})
-			if r.generator != nil { // many generators read Markdown there
-				r.otherLink(&parse.Link{Kind: parse.HTMLLink, Destination: l.Destination, Span: l.Span, Whole: l.Span})
-			}
 		case l.Gap.Len() > 0 || l.Swapped[0].Len() > 0:
 			// Parentheses can follow brackets in ordinary prose, so require a real destination.
 			if r.isRealDestination(l.Destination) {
@@ -82,22 +78,12 @@ func (r *resolver) readMalformedLinkDefs(labels []MalformedLink) []MalformedLink
 		}
 		lost := b.MalformedLinkDefs(r.d.File)
 		missed := false
-		completed := len(lost) > 0 && placeholder(lost[0].Destination) // by the site generator
 		for _, l := range lost {
 			n := len(labels)
 			labels = slices.DeleteFunc(labels, func(loose MalformedLink) bool { return l.Defines(loose.Label) })
 			missed = missed || len(labels) < n
-			if completed && len(labels) < n {
-				r.otherLink(&parse.Link{
-					Kind:        parse.HTMLLink,
-					Destination: l.Destination,
-					Span:        l.DestinationSpan,
-					Whole:       l.Span,
-					Label:       l.Label,
-				})
-			}
 		}
-		if missed && !completed {
+		if missed {
 			r.d.MalformedLinkDefs = append(r.d.MalformedLinkDefs, lost[0])
 		}
 	}

@@ -42,7 +42,6 @@ func (c *Corpus) withImport(lock *lockfile.Lock, documents []*parse.Document) *C
 	imported := newCorpus(c.tree, cfg, documents)
 	imported.Import = lock
 	imported.imported = imported
-	imported.generators = nil
 	imported.mountDomains()
 	imported.defineNames()
 	if c.Core != nil && imported.Core != nil { // a rule checks that they agree

@@ -122,10 +122,6 @@ type Reference struct {
 	Generated bool
 	// InLink is set if the mention is inside a link to the same target.
 	InLink bool
-	// AsPage means that the link was resolved as a page, so it may name a page or a file.
-	AsPage bool
-	// Page means that a link names the published page of Target, and not its file.
-	Page bool
 	// Unverifiable means that the target is outside of what atelier reads, so the link may work.
 	Unverifiable bool
 	Bare         bool

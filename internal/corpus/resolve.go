@@ -77,9 +77,6 @@ type resolver struct {
 	// searches has one function for each missing target. See [resolver.suggestLater].
 	searches map[missingTarget]func() string
 
-	// generator is nil if the links of the document are resolved as files.
-	generator *Generator
-
 	dangling []*Reference // references to missing paths
 }
 
@@ -88,7 +85,6 @@ type resolver struct {
 func (d *Document) resolve() {
 	r := d.newResolver()
 	r.document()
-	r.c.markGitIgnored(r.dangling)
 	for _, ref := range r.dangling {
 		r.suggestPathLater(ref)
 	}
@@ -110,7 +106,6 @@ func (d *Document) newResolver() *resolver {
 // document resolves every mention and link of the document.
 func (r *resolver) document() {
 	d := r.d
-	r.generator = r.c.LinkGenerator(d.Path)
 	d.byMention = make([]*Reference, len(d.Mentions))
 	if n := len(d.Links) + len(d.LinkDefs) + len(d.HTMLLinks); n > 0 {
 		d.byLink = make(map[*parse.Link]*Reference, n)
@@ -157,17 +152,12 @@ func (r *resolver) document() {
 	d.readViolations()
 }
 
-// otherLink resolves a link that the site doesn't need: see [Document.OtherReferences].
-func (r *resolver) otherLink(l *parse.Link) {
-	r.d.OtherReferences = append(r.d.OtherReferences, r.link(l))
-}
-
 // readBareLinks resolves the URLs without brackets that name a file of the corpus's own repository.
 func (r *resolver) readBareLinks() {
 	for _, l := range r.d.BareLinks {
 		isGenerated := l.Block != nil && l.Block.Generated
 		if name, _ := r.c.repositoryFile(l.Destination); name != "" && !isGenerated {
-			r.otherLink(l)
+			r.d.BareURLs = append(r.d.BareURLs, r.link(l))
 		}
 	}
 }

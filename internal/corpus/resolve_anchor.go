@@ -3,13 +3,10 @@ package corpus
 import (
 	"path"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"unicode/utf8"
-
-	"golang.org/x/text/unicode/norm"
 
 	"atelier/internal/base/source"
 	"atelier/internal/parse"
@@ -21,15 +18,14 @@ var builtinAnchor = regexp.MustCompile(`^(?:|(?i:top)|readme|L\d+(?:C\d+)?(?:-L?
 
 // linkAnchor resolves the fragment of a link whose path, name, exists.
 func (r *resolver) linkAnchor(ref *Reference, name, fragment string) {
-	if ref.isToOtherFolder() && r.generator == nil {
+	if ref.isToOtherFolder() {
 		if folder := r.fullPath(name); !r.c.hasReadme(folder) && !r.c.isCoreFolder(folder) {
 			*ref = Reference{Status: Dangling, Problem: NoAnchor, Path: folder, Anchor: decoded(fragment)}
 			return
 		}
 	}
 	r.fragment(ref, fragment)
-	// A generator has other anchors.
-	isSkippedFile := ref.Target == nil && source.IsMarkdown(ref.Path) && r.c.LinkGenerator(ref.Path) == nil
+	isSkippedFile := ref.Target == nil && source.IsMarkdown(ref.Path)
 	if isSkippedFile && r.c.skippedFileLacks(ref.Path, ref.Anchor) {
 		*ref = Reference{Status: Dangling, Problem: NoAnchor, Path: ref.Path, Anchor: ref.Anchor}
 	}
@@ -89,13 +85,6 @@ func (r *resolver) fragment(ref *Reference, fragment string) {
 			return
 		}
 	}
-	asPage := r.generator != nil
-	if asPage {
-		if id, found := r.pageAnchor(ref.Target, fragment); found {
-			ref.Anchor = id
-			return
-		}
-	}
 	if id := anchors.Fold(fragment); id != "" {
 		ref.Problem = WrongCaseAnchor
 		ref.Correction = id
@@ -112,7 +101,6 @@ func (r *resolver) fragment(ref *Reference, fragment string) {
 	r.suggestLater(ref, missing, budgetPerDocument, func(budget suggestionBudget) string {
 		return nearestAnchor(anchors, fragment, budget)
 	})
-	ref.Unverifiable = asPage && (anchors.HasIncludes() || isPartial(ref.Target.Path))
 }
 
 // nearestAnchor returns the anchor that a fragment is probably a typo of, or "".
@@ -151,78 +139,4 @@ func (r *resolver) shortAnchor(ref *Reference, fragment string) bool {
 	}
 	a := r.c.antiByID[fragment]
 	return a != nil && a.Document == ref.Target
-}
-
-// isPartial reports whether a document is meant to be included, like "_options.md" or "_includes/a.md".
-func isPartial(name string) bool {
-	folder, file := path.Split(name)
-	isIndex := strings.HasPrefix(file, "_index.") // also a translation, such as _index.de.md
-	return slices.Contains([]string{"_includes", "_partials"}, path.Base(folder)) ||
-		(strings.HasPrefix(file, "_") && !isIndex)
-}
-
-// pageAnchor translates an anchor of the generator's page into the anchor on atelier's page, which
-// is "" for the top.
-func (r *resolver) pageAnchor(d *Document, fragment string) (id string, found bool) {
-	if id, ok := d.Anchors.Custom(fragment); ok {
-		return id, true
-	}
-	style := r.generator.slugs
-	if id, ok := r.c.anchorsByKey(d.Anchors, style)[style.key(fragment)]; ok {
-		return id, true
-	}
-	onEveryPage := slices.Contains(themeAnchors, fragment) || inList(r.generator.anchors, fragment)
-	return "", onEveryPage || fragment == parse.Slug(d.Title)
-}
-
-// anchorsByKey returns the anchors of a document by [slugStyle.key]. The result is cached.
-func (c *Corpus) anchorsByKey(anchors *parse.Anchors, style slugStyle) map[string]string {
-	type cacheKey struct {
-		anchors *parse.Anchors
-		style   slugStyle
-	}
-	if known, ok := c.anchorKeys.Load(cacheKey{anchors, style}); ok {
-		return known.(map[string]string)
-	}
-	ids := map[string]string{}
-	for _, id := range slices.Backward(anchors.All()) { // the first one stays
-		ids[style.key(id)] = id
-	}
-	c.anchorKeys.Store(cacheKey{anchors, style}, ids)
-	return ids
-}
-
-// A slugStyle says how a generator's heading anchors differ from GitHub's.
-type slugStyle uint8
-
-const (
-	// githubSlugs differ only in the hyphens that an icon or a tag leaves at either end.
-	githubSlugs slugStyle = iota
-	// pythonSlugs have no accents or repeated hyphens, and a duplicate ends in "_1".
-	pythonSlugs
-	// hyphenatedSlugs have no accents. They may keep capitals, and have a separator where GitHub drops
-	// punctuation.
-	hyphenatedSlugs
-)
-
-var (
-	accents         = regexp.MustCompile(`[\x{300}-\x{36f}\x{fe0f}]`)
-	repeatedHyphens = regexp.MustCompile(`--+`)
-	duplicateSuffix = regexp.MustCompile(`_(\d+)$`)
-	slugSeparators  = strings.NewReplacer("-", "", "_", "", ".", "")
-)
-
-// key returns the same text for GitHub's anchor of a heading and for its anchor in this style.
-func (s slugStyle) key(anchor string) string {
-	if s != githubSlugs {
-		anchor = accents.ReplaceAllString(norm.NFKD.String(anchor), "")
-	}
-	switch s {
-	case pythonSlugs:
-		anchor = duplicateSuffix.ReplaceAllString(anchor, "-$1")
-		anchor = repeatedHyphens.ReplaceAllString(anchor, "-")
-	case hyphenatedSlugs:
-		anchor = slugSeparators.Replace(strings.ToLower(anchor))
-	}
-	return strings.Trim(anchor, "-")
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // A RepositoryFS is a file system that can ask git about its repository. With another kind of file
-// system, links to generated files count as broken, and links that leave the root aren't resolved.
+// system, links that leave the root aren't resolved.
 type RepositoryFS interface {
 	fs.FS
 	// WouldIgnore reports which of the paths git ignores, even if they don't exist.
@@ -56,7 +56,6 @@ func (l fileList) lacks(name string) bool {
 // outsideTarget resolves a link that leaves the corpus root. It uses only the names that git lists.
 func (r *resolver) outsideTarget(ref *Reference, name string) {
 	full := r.repositoryPath(name)
-	ref.Unverifiable = r.generator != nil && r.beyondContent(name)
 	switch {
 	case !leavesRoot(ref.Path) || leavesRoot(full): // through a symbolic link, or out of the repository
 	case r.c.repository() != nil && r.c.repository().has(full):

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/net/publicsuffix"
 
 	"atelier/internal/base/plaintext"
-	"atelier/internal/base/source"
 	"atelier/internal/corpus/filetree"
 	"atelier/internal/parse"
 )
@@ -22,7 +21,6 @@ func (r *resolver) link(l *parse.Link) *Reference {
 	ref.From = r.d
 	ref.Link = l
 	ref.Kind = ToLink
-	ref.AsPage = r.generator != nil
 	r.markOmitted(ref)
 	r.markUnpublished(ref)
 	ref.Span = l.Span
@@ -40,9 +38,6 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 	switch {
 	case l.Kind == parse.AutoLink, external(destination):
 		r.webLink(ref, l)
-		return ref
-	case r.generator != nil && placeholder(destination) && !r.fileExists(destination):
-		ref.Status = External
 		return ref
 	case r.hostOrMail(destination):
 		ref.Status = External
@@ -62,33 +57,15 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 	if ref.Status == Resolved && fragment != "" && !(name == "" && r.isControl(l)) {
 		r.linkAnchor(ref, name, fragment)
 	}
-	if ref.Status == Dangling && r.mayBeLabel(destination) {
-		ref.Unverifiable = true
-	}
 	return ref
 }
 
-// mayBeLabel reports whether the generator may resolve a destination as a label, which atelier doesn't read.
-func (r *resolver) mayBeLabel(destination string) bool {
-	isOneName := !strings.ContainsAny(strings.TrimPrefix(destination, "#"), "/.#")
-	return r.generator != nil && r.generator.linksToLabels && isOneName
-}
-
-// linkPath resolves name, which is the path of a destination, as a file or as a page.
-// For example, "guide" opens guide.md only on a site. A link to an existing file is broken if git ignores the file,
-// and "../../issues" in the README at the top of a repository is a page on GitHub.
+// linkPath resolves name, which is the path of a destination, as GitHub does. So a link to an existing file is broken
+// if git ignores the file, and "../../issues" in the README at the top of a repository is a page on GitHub.
 func (r *resolver) linkPath(ref *Reference, destination, name string) {
 	r.findTarget(ref, r.fullPath(name))
-	asPage := r.generator != nil
-	// On a site, "guide" may be the page of guide.md even if there is a folder with that name.
-	isFolder := ref.isToOtherFolder() && (ref.Target == nil || path.IsAbs(name))
-	if asPage && (ref.Status == Dangling || isFolder) {
-		isPage := r.pageTarget(ref, name)
-		if isPage {
-			return
-		}
-	}
-	isOtherFile := !asPage && ref.Status == Resolved && ref.Target == nil
+	isFolder := ref.isToOtherFolder()
+	isOtherFile := ref.Status == Resolved && ref.Target == nil
 	switch {
 	case isOtherFile && r.c.IsOnlyLocal(ref.Path, isFolder) && !r.c.Config.Unchecked(destination):
 		*ref = Reference{Status: Dangling, Problem: NotInRepository, Path: ref.Path}
@@ -100,8 +77,7 @@ func (r *resolver) linkPath(ref *Reference, destination, name string) {
 	case ref.Problem == Outside:
 		r.outsideTarget(ref, name)
 	default:
-		ref.Unverifiable = asPage && r.beyondContent(name)
-		if d := r.c.byPath[strings.TrimSuffix(ref.Path, ".html")+".md"]; d != nil && !asPage {
+		if d := r.c.byPath[strings.TrimSuffix(ref.Path, ".html")+".md"]; d != nil {
 			ref.Correction = d.Path
 			return
 		}
@@ -126,18 +102,6 @@ func (r *resolver) isGitHubPage(name string) bool {
 	}
 	first, _, _ := strings.Cut(rest, "/")
 	return found && githubPages[first]
-}
-
-// placeholder reports whether a destination has a template variable, such as "{{ site.url }}" or
-// "${base}".
-func placeholder(destination string) bool {
-	for _, mark := range []string{"{{", "{%", "${", "<%", "%s"} {
-		if strings.Contains(destination, mark) {
-			return true
-		}
-	}
-	isFileName := source.IsMarkdown(destination) && !strings.Contains(destination, "/")
-	return (strings.HasPrefix(destination, "$") && !isFileName) || strings.HasPrefix(destination, "{")
 }
 
 // OwnFile converts a URL on the configured repository's default branch to a path in the tree.

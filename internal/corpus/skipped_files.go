@@ -1,11 +1,14 @@
 package corpus
 
 import (
+	"path"
+	"regexp"
 	"slices"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
+	"atelier/internal/corpus/filetree"
 )
 
 // SkippedFolders returns the folders that directly contain documents, but
@@ -30,4 +33,19 @@ func (c *Corpus) OtherFiles() []string {
 	paths := slices.DeleteFunc(slices.Concat(c.Config.Files, c.tree.Entries()), source.IsMarkdown)
 	slices.Sort(paths)
 	return slices.Compact(paths)
+}
+
+// generatorFile matches the names of files that show that a tree is written for another site generator.
+var generatorFile = regexp.MustCompile(`(?i)\.mdx$|^mkdocs\.ya?ml$|^docusaurus\.config\.`)
+
+// GeneratorFiles returns the sorted paths of the files of other site generators, unless they are excluded.
+// atelier reads none of them.
+func (c *Corpus) GeneratorFiles() []string {
+	return xslices.Filter(c.OtherFiles(), func(name string) bool {
+		if !generatorFile.MatchString(path.Base(name)) || filetree.ExclusionReason(c.Config, name) != "" {
+			return false
+		}
+		exists, _, _ := c.Find(name)
+		return exists
+	})
 }

@@ -73,7 +73,6 @@ func (r *resolver) markUnpublished(ref *Reference) {
 		}
 		ref.Target = nil
 		ref.Problem = NoProblem
-		ref.Page = false
 	case ref.Link != nil && ref.Target == nil && ref.UnpublishedReason == "":
 		ref.UnpublishedReason = "it is a folder without a published README"
 	}

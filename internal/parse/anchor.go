@@ -42,9 +42,6 @@ type Anchors struct {
 	// Repeats is set if a heading's id was already taken.
 	Repeats bool
 
-	custom          map[string]string      // the regular anchors of headings, by their custom ids
-	generatorSyntax func() generatorSyntax // reads it on first use
-
 	ids    []string
 	places []source.Span
 	sorted []int32 // indexes of ids, by their lowercase form and then by the id itself

@@ -144,3 +144,5 @@ func removeTextFrom(parent ast.Node, start int, pc parser.Context) {
 		}
 	}
 }
+
+const letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"

@@ -91,7 +91,6 @@ func (r *candidateReader) headings(form string) {
 		c := readTitle(s.Block, false)
 		c.Section = s
 		c.Statement = r.below(s)
-		c.ExplicitAnchor = s.CustomID
 		r.add(c, s.Body.Start, Slug(c.Title))
 	}
 }
@@ -121,7 +120,6 @@ func (r *candidateReader) file() {
 	}
 	c.Section = section
 	c.Statement = statement
-	c.ExplicitAnchor = section.CustomID
 	c.Title = cmp.Or(c.Title, name)
 	c.ID = cmp.Or(c.ID, r.frontMatterID(), fileNumber(name))
 	c.HasID = c.ID != ""

@@ -51,7 +51,7 @@ func (d *Document) Directives() (spans []source.Span) {
 	return spans
 }
 
-// removableComments leaves out the comments that links need: "[top]: #" if it is used, and the id of a heading.
+// removableComments leaves out the comments that links need: "[top]: #" if it is used.
 func (d *Document) removableComments(keepDirectives bool) []source.Span {
 	kept := map[source.Span]bool{}
 	for _, span := range d.Directives() {
@@ -62,12 +62,7 @@ func (d *Document) removableComments(keepDirectives bool) []source.Span {
 			kept[l.Definition.lines] = true
 		}
 	}
-	return xslices.Filter(d.comments, func(span source.Span) bool {
-		b := d.BlockAt(span.Start)
-		id := commentID.FindStringSubmatch(d.File.Slice(span))
-		setsID := id != nil && b != nil && b.Kind == HeadingBlock && b.Section.CustomID == id[1]
-		return !kept[span] && !setsID
-	})
+	return xslices.Filter(d.comments, func(span source.Span) bool { return !kept[span] })
 }
 
 // shownLetters returns the letters and digits of the prose, the HTML, and the code, with a line for each of the three.

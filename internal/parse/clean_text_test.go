@@ -12,7 +12,7 @@ func TestCleanTextRemovesComments(t *testing.T) {
 	for _, text := range []string{
 		"<!-- secret -->", "<!--\nsecret\n\nsecret\n-->", "a <!-- secret\nsecret --> b", "> <!-- secret\n> secret -->",
 		"<!-- atelier:secret -->", "a <!-- atelier:ignore x/y: secret -->", "<div>\n<!-- secret -->a\n</div>",
-		"!!! note\n    <!-- secret -->", "<Tabs>\n<!-- secret -->\n</Tabs>", "| a |\n| - |\n| b <!-- secret --> | <!-- secret -->",
+		"| a |\n| - |\n| b <!-- secret --> | <!-- secret -->",
 		"[//]: # (secret)", "[//]: # \"secret\nsecret\"", "[secret]: <> (secret)", "- [//]: # (secret)",
 		"[^a]: secret\n\n    secret", "[^a]: secret\n\n    ```\n    secret\n    ```\n\n    <p>secret</p>",
 		"a\U000E0073\U000E0065b", "```\na\U000E0073\n```", "a\u200B\u200C\u200Bb", "a\u202Eb",
@@ -31,8 +31,8 @@ func TestCleanTextKeepsEverythingElse(t *testing.T) {
 		`Do <b class="pill" style="color:white">not</b> wait.`, `<p class="hidden md:block">a</p>`, "<div hidden>a</div>",
 		"<video><source src=a.mp4>b</video>", "```mermaid\ngraph TD\n  %% a\n```", "```go a b\nc\n```", `[a](a.md "b")`,
 		"```html\n<!-- a -->\n[//]: # (c)\n```", "    <!-- a -->\n    [b]: c", "`<!-- a -->`", "a\n[//]: # (b)",
-		"!!! note\n\n    ```html\n    <!-- a -->\n    ```", `\<!-- a -->`, "&lt;!-- a --&gt;", "a <!-- b",
-		"[a][b] [top] c[^e]\n\n[b]: b.md\n[top]: #\n\n[^e]: h", "## A <!-- #b -->",
+		`\<!-- a -->`, "&lt;!-- a --&gt;", "a <!-- b",
+		"[a][b] [top] c[^e]\n\n[b]: b.md\n[top]: #\n\n[^e]: h", 
 		"<!-- atelier:ignore link/dangling: a reason -->\n\na", "<!-- atelier:begin a -->\nb\n<!-- atelier:end -->",
 		"❤\uFE0F\u200D🔥 1\uFE0F\u20E3 می\u200Cروم א\u200F",
 		"\U0001F3F4\U000E0067\U000E0062\U000E0077\U000E006C\U000E0073\U000E007F",
@@ -57,9 +57,6 @@ func TestCleanTextKeepsTheStructure(t *testing.T) {
 		if got, err := cleanText("a.md", text); got != want {
 			t.Errorf("%q became %q, %v; want %q", text, got, err, want)
 		}
-	}
-	if got, _ := cleanText("a.mdx", "a{/* x */}\n\n{/* y\n\nz */}\n\nb\n"); got != "a\n\nb\n" {
-		t.Errorf("MDX became %q", got)
 	}
 	if got, _ := Bytes("a.md", []byte("<!-- atelier:ignore a/b: c -->\n\nd\n")).CleanText(false); got != "d\n" {
 		t.Errorf("the directive stays in %q", got)
@@ -92,10 +89,8 @@ func FuzzCleanText(f *testing.F) {
 	f.Add("---\na: b # c\n---\n> - [a](b 'c') <!-- d --> <i hidden>e</i>[^f]\n\n[^f]: <b g=h>\n\n| a |\n|-|\n| b | c |\n")
 	f.Add("<div hidden>\n\n```a b\n$%c$\n```\n\n</div><video>a</video><?b?>\n\n[a]: # (b)\n\n\t![c][a] <a href=b>")
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, name := range []string{"a.md", "a.mdx"} {
-			d := Bytes(name, []byte(text))
-			d.WithDestinations(func(old string) (string, bool) { return "a"[:len(old)%2], true })
-			_, _ = d.CleanText(false)
-		}
+		d := Bytes("a.md", []byte(text))
+		d.WithDestinations(func(old string) (string, bool) { return "a"[:len(old)%2], true })
+		_, _ = d.CleanText(false)
 	})
 }

@@ -1,5 +1,5 @@
 // Package parse reads one Markdown file into a [Document], with the location of each part. The
-// dialect is GitHub's, plus the extensions in docs/markdown.md.
+// dialect is GitHub's.
 //
 // The parser knows nothing about other files. It finds mentions, such as "P4" or a path, and
 // package corpus decides what they refer to. So files can be parsed in parallel, and a document
@@ -9,7 +9,7 @@
 //
 // [Bytes] checks the size and the encoding. [File] does the rest:
 //
-//  1. Read the YAML or TOML front matter.
+//  1. Read the YAML front matter.
 //  2. Let goldmark build a syntax tree. goldmark_setup.go lists the extensions, and the wrappers
 //     that make goldmark agree with GitHub.
 //  3. Walk the tree once, and collect sections, tables, links, code blocks, and raw HTML. Each

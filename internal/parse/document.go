@@ -52,15 +52,13 @@ type Document struct {
 	RawHTML           []*RawHTML
 	HTMLTexts         []HTMLText
 	html              map[int][]HTMLPiece // by the location of their nodes
-	// Components has the names of the JSX tags with attributes, which the site leaves out.
-	Components []source.Span
 	// Accidental lists unintended lists and headings.
 	Accidental []AccidentalList
 	// UnclosedComments are unclosed comments. TextAfterComments is the text on the same line after a
 	// comment.
 	UnclosedComments  []UnclosedComment
 	TextAfterComments []TextAfterComment
-	// comments are the comments of HTML and MDX, sorted by offset. They may overlap.
+	// comments are the hidden parts of the text, sorted by offset. They may overlap.
 	comments []source.Span
 	labels   labelIndex
 	// Header is the derivation header, or nil.
@@ -69,13 +67,7 @@ type Document struct {
 	Relations []*Relation
 	// unspaced lists the definitions whose heading lacks a space ("###P4. Title").
 	unspaced []*Definition
-	// hasDirectives covers directives other than those of [Anchors.HasIncludes].
-	hasDirectives bool
 }
-
-// HasDirectives reports whether the text has includes, macros, or components, which only another site
-// generator can run.
-func (d *Document) HasDirectives() bool { return d.hasDirectives || d.Anchors.HasIncludes() }
 
 // HidesText reports whether an unclosed code block or comment hides part of the document.
 func (d *Document) HidesText() bool {
@@ -134,8 +126,8 @@ type Section struct {
 	Level int
 	// Text is the heading as plain text. Title is the same without the annotation.
 	Text, Title string
-	// Anchor is GitHub's id of the heading. CustomID is the id in "## Upper Limits {#limits}", or "".
-	Anchor, CustomID string
+	// Anchor is GitHub's id of the heading.
+	Anchor string
 	// Number is the leading number of "4. Relationships", or 0.
 	Number int
 	// Span covers the heading's text, and Body covers the whole section.

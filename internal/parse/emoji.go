@@ -2,7 +2,6 @@ package parse
 
 import (
 	"bytes"
-	"regexp"
 	"strings"
 
 	emojis "github.com/yuin/goldmark-emoji/definition"
@@ -15,7 +14,7 @@ import (
 // An Emoji is the syntax node of one of GitHub's emoji codes, such as :warning:. Its only child is the code.
 type Emoji struct {
 	ast.BaseInline
-	// Value is the emoji in Unicode. It is "" for an icon, which atelier has no image for.
+	// Value is the emoji in Unicode.
 	Value string
 }
 
@@ -26,9 +25,6 @@ func (*Emoji) Kind() ast.NodeKind { return kindEmoji }
 
 // Dump implements [ast.Node].
 func (n *Emoji) Dump(src []byte, level int) { ast.DumpHelper(n, src, level, nil, nil) }
-
-// iconName matches the four icon sets of Material for MkDocs, as in :material-check:.
-var iconName = regexp.MustCompile(`^(?:material|octicons|fontawesome|simple)-[a-z0-9-]+$`)
 
 // emojiParser uses the table of goldmark-emoji. That module's parser also replaces the middle of "user:id:7".
 type emojiParser struct{}
@@ -48,13 +44,11 @@ func (emojiParser) Parse(parent ast.Node, block text.Reader, _ parser.Context) a
 	if !closed || bytes.IndexByte(name, ' ') >= 0 || wordFollows {
 		return nil
 	}
-	n := &Emoji{}
 	emoji, known := emojis.Github().Get(util.BytesToReadOnlyString(name))
-	if known && emoji.IsUnicode() {
-		n.Value = string(emoji.Unicode)
-	} else if !iconName.Match(name) {
+	if !known || !emoji.IsUnicode() {
 		return nil
 	}
+	n := &Emoji{Value: string(emoji.Unicode)}
 	length := len(line) - len(after)
 	n.AppendChild(n, ast.NewTextSegment(segment.WithStop(segment.Start+length)))
 	block.Advance(length)

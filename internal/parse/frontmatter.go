@@ -21,7 +21,7 @@ import (
 	"atelier/internal/base/source"
 )
 
-// maxFrontMatter limits the input to the YAML and TOML parsers, which can be slow.
+// maxFrontMatter limits the input to the YAML parser, which can be slow.
 const maxFrontMatter = 8 << 10
 
 // badYAML is the hint for invalid front matter.
@@ -105,12 +105,14 @@ func (d *Document) readFrontMatter() int {
 		return strings.IndexByte(d.File.Text, '\n') + 1
 	}
 	if body == 0 {
-		return d.readTOML()
+		return 0
 	}
 	d.Front.Span = source.Span{Start: 0, End: body}
 	yamlText := unquotedGlobs.ReplaceAllString(d.File.Slice(block), `$1'$2'$3`)
 	if block.Len() > maxFrontMatter {
-		d.reportLongFrontMatter(block)
+		d.problem("markdown/front-matter", block,
+			fmt.Sprintf("the front matter is %d bytes long; the limit is %d", block.Len(), maxFrontMatter),
+			"move long text into the body of the page")
 		return body
 	}
 	if at := source.YAMLTooDeep(yamlText); at >= 0 {
@@ -120,9 +122,6 @@ func (d *Document) readFrontMatter() int {
 		return body
 	}
 	file, err := yamlparser.ParseBytes([]byte(yamlText), 0)
-	if err != nil && strings.Contains(yamlText, "{{") {
-		return body // a template, such as those in the archetypes/ folder of Hugo
-	}
 	if err != nil {
 		at, message := locateYAMLError(err, block, d.File)
 		d.problem("markdown/front-matter", at, "the front matter isn't valid YAML: "+message, badYAML)
@@ -153,13 +152,6 @@ func (d *Document) readFrontMatter() int {
 	d.Front.Values = values
 	d.checkFrontMatter(block.Start, pairs)
 	return body
-}
-
-// reportLongFrontMatter adds the finding for a block that exceeds [maxFrontMatter].
-func (d *Document) reportLongFrontMatter(block source.Span) {
-	d.problem("markdown/front-matter", block,
-		fmt.Sprintf("the front matter is %d bytes long; the limit is %d", block.Len(), maxFrontMatter),
-		"move long text into the body of the page")
 }
 
 // locateYAMLError returns the location and message of a YAML error.

@@ -26,21 +26,6 @@ var frontKeys = map[string]frontKey{
 	"requirements": {list: true},
 }
 
-// NestedValue returns the value of a key such as "sidebar.order" in front matter, or nil.
-func NestedValue(values map[string]any, key string) any {
-	outer, inner, isNested := strings.Cut(key, ".")
-	if !isNested {
-		return values[key]
-	}
-	switch mapping := values[outer].(type) {
-	case map[any]any: // YAML
-		return mapping[inner]
-	case map[string]any: // TOML
-		return mapping[inner]
-	}
-	return nil
-}
-
 // AliasPage converts an alias, which is a root-relative Markdown or HTML path, to a page URL.
 //
 // For example, "/old/a.md" becomes "old/a.html". The aliases "../a", "old/", ".git/a", and "a#b" are invalid.

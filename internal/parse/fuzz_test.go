@@ -152,8 +152,7 @@ var fragments = []string{
 	"<!-- atelier:begin x -->\n", "<!-- atelier:end -->\n", "<!-- a -->", "<!-- a -- >", "<!--\n", "<b>x</b>", "<br>", "<div>\nx\n</div>\n", "[^1]", "[^1]: foot P1 and\n    more\n",
 	"[a](b.md \"t\")", "[a][b]", "[b]: <x y>\n", "![i](x.png)", "*em **st** x*", "~~s~~", "`code `` `", "&amp;", "\\|", "é“”", "\u00a0", "  \n", "(", ")", ".",
 	"Derives from `C1 A`. Applies P1 (x), with P2. Cross-links `domains/b/c` for x.\n", "- `domains/b/c` ← P1 (y)\n",
-	"!!! note \"T P1\"\n", "???+ a \"\"\n", "=== \"[a](b)\"\n", ":::tip[T]\n", "::: code-group\n", ":::\n", "<TabItem label=\"a\">\n", "</TabItem>\n",
-	"    ", "## ", " {#id}\n", "{ width=1 }", "{", ":x:", "www.a.b",
+	"    ", "## ", ":x:", "www.a.b",
 	"7 of 8 core principles (C1, C2)", "Pattern 5 (T)", "v0.4 P2", "D-062..064",
 }
 
@@ -175,7 +174,6 @@ func FuzzBytes(f *testing.F) {
 		if len(content) > 1<<16 {
 			return
 		}
-		Bytes("a.mdx", content)
 		d := Bytes("domains/a/b.md", content)
 		inside := func(s source.Span) {
 			if s.Start < 0 || s.End < s.Start || s.End > len(d.File.Text) {

@@ -1,7 +1,6 @@
 package parse
 
 import (
-	"bytes"
 	"sync"
 
 	"github.com/yuin/goldmark/ast"
@@ -9,7 +8,6 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
-	"golang.org/x/net/html/atom"
 )
 
 // A parser runs at every occurrence of its trigger, and periods are common. So only text with a bare "www." link uses
@@ -19,40 +17,16 @@ var (
 	markdownWithWWW = sync.OnceValue(func() parser.Parser { return newMarkdown(bareLinks{www: true}) })
 )
 
-// parserFor returns the parser for a file.
-func parserFor(name, content string) parser.Parser {
-	switch {
-	case isMDX(name):
-		return mdx()
-	case hasWWWLink(content):
+// parserFor returns the parser for the content of a file.
+func parserFor(content string) parser.Parser {
+	if hasWWWLink(content) {
 		return markdownWithWWW()
 	}
 	return markdown
 }
 
-// newMarkdown returns a parser for GitHub's Markdown and the extensions in docs/markdown.md.
+// newMarkdown returns a parser for GitHub's Markdown.
 func newMarkdown(links bareLinks) parser.Parser {
-	p := newGFM(links)
-	p.AddOptions(
-		parser.WithInlineParsers(
-			util.Prioritized(inlineMath{}, 150),
-			util.Prioritized(attributeListParser{}, 200),
-			util.Prioritized(emojiParser{}, 200),
-		),
-		parser.WithBlockParsers(
-			util.Prioritized(containerParser{triggers: "!?", firstLine: indentedAdmonition}, 50),
-			util.Prioritized(containerParser{triggers: ":", firstLine: fencedAdmonition}, 50),
-			util.Prioritized(containerParser{triggers: "=", firstLine: indentedTab}, 50),
-			util.Prioritized(containerParser{triggers: "<", firstLine: tabItem}, 50),
-			util.Prioritized(importParser{}, 50),
-			util.Prioritized(mathBlocks{}, 750),
-		),
-	)
-	return p
-}
-
-// newGFM returns a parser for GitHub's Markdown.
-func newGFM(links bareLinks) parser.Parser {
 	blocks := parser.DefaultBlockParsers()
 	for i, p := range blocks {
 		switch block := p.Value.(parser.BlockParser); block {
@@ -61,7 +35,7 @@ func newGFM(links bareLinks) parser.Parser {
 		case parser.NewFencedCodeBlockParser():
 			blocks[i].Value = &fenceWatcher{block}
 		case parser.NewHTMLBlockParser():
-			blocks[i].Value = withoutComponents{markdownInHTML{wholePre{block}}}
+			blocks[i].Value = wholePre{block}
 		}
 	}
 	inlines := parser.DefaultInlineParsers()
@@ -93,38 +67,17 @@ func newGFM(links bareLinks) parser.Parser {
 			util.Prioritized(boundedMarks{gfmStrikethrough{extension.NewStrikethroughParser()}}, 500),
 			util.Prioritized(gfmTasks{extension.NewTaskCheckBoxParser()}, 0),
 			util.Prioritized(boundedReferences{extension.NewFootnoteParser()}, 101),
+			util.Prioritized(inlineMath{}, 150),
+			util.Prioritized(emojiParser{}, 200),
 			util.Prioritized(links, 999),
 		),
-		parser.WithBlockParsers(util.Prioritized(boundedNesting{footnotes}, 999)),
+		parser.WithBlockParsers(
+			util.Prioritized(mathBlocks{}, 750),
+			util.Prioritized(boundedNesting{footnotes}, 999),
+		),
 		parser.WithASTTransformers(util.Prioritized(extension.NewFootnoteASTTransformer(), 999)),
 	)
 }
-
-// withoutComponents keeps an MDX component such as <Tabs> from starting an HTML block, so that the
-// lines below it are still read as Markdown.
-type withoutComponents struct{ parser.BlockParser }
-
-// Open implements [parser.BlockParser].
-func (w withoutComponents) Open(parent ast.Node, reader text.Reader, pc parser.Context) (ast.Node, parser.State) {
-	if line, _ := reader.PeekLine(); startsComponent(line) {
-		return nil, parser.NoChildren
-	}
-	return w.BlockParser.Open(parent, reader, pc)
-}
-
-// startsComponent reports whether a line starts with a capitalized tag that isn't an HTML element.
-func startsComponent(line []byte) bool {
-	tag, found := bytes.CutPrefix(bytes.TrimLeft(line, " "), []byte("<"))
-	tag = bytes.TrimPrefix(tag, []byte("/"))
-	if !found || len(tag) == 0 || tag[0] < 'A' || tag[0] > 'Z' {
-		return false
-	}
-	afterName := bytes.TrimLeft(tag, letters)
-	name := bytes.ToLower(tag[:len(tag)-len(afterName)])
-	return atom.Lookup(name) == 0
-}
-
-const letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
 
 // gfmTasks requires a space after a checkbox, as GFM does, so that "- [x](a.md)" stays a link.
 type gfmTasks struct{ parser.InlineParser }

@@ -188,20 +188,14 @@ func (c *collector) tag(n ast.Node, tokens *html.Tokenizer, kind html.TokenType,
 	name, more := tokens.TagName()
 	closing := kind == html.EndTagToken
 	t := &RawHTML{Span: span, Tag: string(name), Closing: closing}
-	// A component belongs to a site generator, such as <Tabs>.
-	component := kind == html.SelfClosingTagToken || (c.fillsLine(span) && startsComponent(c.src[span.Start:span.End]))
+	t.bare = kind != html.SelfClosingTagToken
 	if t.Tag == "br" {
 		t.Closing = false // browsers treat </br> as <br>
 	}
 	t.Empty = voidTags[t.Tag]
-	isJSX := isMDX(c.doc.File.Path) && jsxExpression.MatchString(c.doc.File.Slice(span))
 	for more {
 		var key, value []byte
 		key, value, more = tokens.TagAttr()
-		if isJSX && bytes.HasPrefix(value, []byte("{")) {
-			component = true
-			continue
-		}
 		if t.Attributes == nil {
 			t.Attributes = map[string]string{}
 		}
@@ -209,40 +203,24 @@ func (c *collector) tag(n ast.Node, tokens *html.Tokenizer, kind html.TokenType,
 			continue
 		}
 		t.Attributes[string(key)] = string(value)
-		component = component || len(value) > 0
+		t.bare = t.bare && len(value) == 0
 		if string(key) == "id" || string(key) == "name" {
 			c.doc.Anchors.add(string(value), span)
 		}
 	}
-	t.bare = !component
 	t.inline = n.Type() == ast.TypeInline
 	if !closing && t.inline {
 		c.htmlLinks(t, c.block)
 	} else if !closing {
 		c.htmlLinks(t, nil)
 	}
-	if isJSX && t.Link == nil {
-		c.doc.noteLostURL(span.Start)
-	}
 	t.Policy = tagPolicy(t, n)
-	if t.Policy == Unknown && component {
+	if t.Policy == Unknown && !t.bare { // a custom element, and not a placeholder
 		t.Policy = Plain
 	}
 	c.doc.RawHTML = append(c.doc.RawHTML, t)
 	c.tagsIn[n.Parent()] = append(c.tagsIn[n.Parent()], t)
 	return t
-}
-
-// fillsLine reports whether a span has only spaces around it on its line. It reads no more than these spaces.
-func (c *collector) fillsLine(span source.Span) bool {
-	text := c.doc.File.Text
-	line := c.doc.File.LineSpan(c.doc.File.Line(span.Start))
-	if span.End > line.End {
-		return false
-	}
-	before := text[line.Start:span.Start]
-	after := text[span.End:line.End]
-	return strings.TrimRight(before, " \t") == "" && strings.TrimLeft(after, " \t") == ""
 }
 
 // tagPolicy returns how a tag is rendered, assuming that it is closed.
@@ -363,25 +341,6 @@ func (t *RawHTML) isPlaceholder() bool {
 
 // layoutTags are real HTML at the start of a line, even without attributes and an end tag.
 var layoutTags = plaintext.WordSet(`body col colgroup head html script style`)
-
-// markdownInHTML ends a block of HTML after a line such as <figure markdown>, so that the lines below it
-// are read as Markdown. The attribute comes from Python-Markdown's md_in_html extension, and from kramdown.
-type markdownInHTML struct{ parser.BlockParser }
-
-var markdownTag = regexp.MustCompile(`^\s*<\w+\s(?:[^<>]*\s)?` + // the name and other attributes
-	`markdown(?:=["']?(?:1|block|span)["']?)?` +
-	`(?:\s[^<>]*)?>\s*$`)
-
-// Continue implements [parser.BlockParser].
-func (m markdownInHTML) Continue(node ast.Node, reader text.Reader, pc parser.Context) parser.State {
-	endsAtBlank := node.(*ast.HTMLBlock).HTMLBlockType >= ast.HTMLBlockType6
-	if lines := node.Lines(); endsAtBlank && lines.Len() > 0 {
-		if above := lines.At(lines.Len() - 1); markdownTag.Match(above.Value(reader.Source())) {
-			return parser.Close
-		}
-	}
-	return m.BlockParser.Continue(node, reader, pc)
-}
 
 // wholePre keeps a block of HTML open at a blank line inside <pre>, so that the code keeps its layout.
 type wholePre struct{ parser.BlockParser }

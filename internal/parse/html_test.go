@@ -54,8 +54,6 @@ func TestTitles(t *testing.T) {
 		"---\ntitle: 1.10\n---\n":                                                    "1.10 []",
 		"---\ntitle:\n---\n# Long\n":                                                 "Long [long]",
 		"---\ntitle: >\n  Two\n  lines\n---\n":                                       "Two lines []",
-		"+++\ntitle = \"A \\\"b\\\"\" # x\n[a]\ntitle = 'c'\n+++\n## D":              "A \"b\" [d]",
-		"+++\ntitle = 'a'\n":                                                         " []",
 		"# ![Cheat *Sheets* &amp; more](a.svg)\n":                                    "Cheat Sheets & more [section]",
 		"# A<br>B <br/> C\n":                                                         "A B  C [ab--c]",
 		"<h1 align=\"center\">\n  <img alt=\"x\"> My <i>tool</i>\n</h1>\n\n## Use\n": "My tool [my-tool use]",

@@ -1,7 +1,6 @@
 package parse
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,8 +50,7 @@ func TooLarge(path string, size int64) *Document {
 }
 
 func newDocument(file *source.File) *Document {
-	anchors := &Anchors{generatorSyntax: func() generatorSyntax { return generatorSyntax{} }}
-	return &Document{File: file, Anchors: anchors, body: -1}
+	return &Document{File: file, Anchors: &Anchors{}, body: -1}
 }
 
 // File parses valid text.
@@ -83,7 +81,7 @@ func parseFile(file *source.File, masked []source.Span) *Document {
 	}
 	body := d.readFrontMatter()
 	src := util.StringToReadOnlyBytes(d.maskedText())
-	tree, budget := parseTree(file.Path, src, body)
+	tree, budget := parseTree(src, body)
 	if budget.exhausted() {
 		d.reportExhausted(budget)
 		return d
@@ -99,8 +97,8 @@ func parseFile(file *source.File, masked []source.Span) *Document {
 	return d
 }
 
-func parseTree(name string, src []byte, body int) (ast.Node, *parseBudget) {
-	p := parserFor(name, util.BytesToReadOnlyString(src))
+func parseTree(src []byte, body int) (ast.Node, *parseBudget) {
+	p := parserFor(util.BytesToReadOnlyString(src))
 	reader := text.NewReader(src)
 	reader.Advance(body)
 	pc := parser.NewContext()
@@ -115,7 +113,7 @@ func (d *Document) NewTree() ast.Node {
 	if d.body < 0 {
 		return ast.NewDocument()
 	}
-	tree, _ := parseTree(d.File.Path, util.StringToReadOnlyBytes(d.maskedText()), d.body)
+	tree, _ := parseTree(util.StringToReadOnlyBytes(d.maskedText()), d.body)
 	return tree
 }
 
@@ -198,15 +196,6 @@ func (c *collector) node(n ast.Node, ctx context) {
 		c.heading(n, ctx)
 	case *ast.Paragraph, *ast.TextBlock:
 		c.paragraph(n, ctx)
-	case *mdxBlock:
-		if !n.HasChildren() {
-			c.doc.noteJSX(n.Pos())
-		}
-		c.children(n, ctx)
-	case *ContainerTitle:
-		if n.HasChildren() {
-			c.paragraph(n, ctx)
-		}
 	case *ast.Blockquote:
 		ctx.quote++
 		if ctx.quoteID == 0 {
@@ -289,13 +278,6 @@ func (c *collector) heading(n *ast.Heading, ctx context) {
 	}
 	s.Body.Start = c.doc.File.LineSpan(c.doc.File.Line(start)).Start
 	s.Anchor = c.doc.Anchors.heading(s.Block.Prose.anchorText(c.anchorEdits), span)
-	if attributes, ok := n.LastChild().(*AttributeList); ok {
-		s.CustomID = attributes.Value("id")
-		c.doc.Anchors.addCustom(cmp.Or(s.CustomID, Slug(s.Text)), s.Anchor)
-	} else if id := commentID.FindStringSubmatch(c.doc.File.Slice(span)); id != nil {
-		s.CustomID = id[1]
-		c.doc.Anchors.addCustom(s.CustomID, s.Anchor)
-	}
 	s.Title = s.Text
 	if s.Title == "" {
 		s.Title = imageTitle(n, c.doc.File.Text)
@@ -342,6 +324,11 @@ func (c *collector) fence(n *ast.FencedCodeBlock) {
 		}
 	}
 	c.doc.Fences = append(c.doc.Fences, f)
+}
+
+// FenceLanguage returns the language in the text after an opening fence: "rust" for "rust" or "rust,ignore".
+func FenceLanguage(info string) string {
+	return Unescape(info[:strings.IndexAny(info+" ", " \t,")])
 }
 
 // fenceMarks returns the run of identical characters at the start of a line.
@@ -427,8 +414,6 @@ func (c *collector) finish() {
 		pairTags(tags)
 	}
 	d.Anchors.finish()
-	d.readCustomAnchors()
-	d.findDirectives()
 	endSections(d)
 	d.sortComments()
 	d.readComments(c.comments)

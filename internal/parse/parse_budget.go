@@ -14,7 +14,7 @@ import (
 // goldmark takes quadratic time for deep nesting, unclosed links, unmatched emphasis, footnotes, and missing
 // cells. These can only be counted during parsing, so wrappers around its parsers charge them to a budget.
 const (
-	// maxDepth limits the nesting of quotes, list items, footnotes, admonitions, and tabs.
+	// maxDepth limits the nesting of quotes, list items, and footnotes.
 	maxDepth = 100
 	// maxBrackets limits the open square brackets of a paragraph.
 	maxBrackets = 1000
@@ -26,8 +26,6 @@ const (
 	cellCost = 200
 	// tagCost is the cost of a tag, which often produces a finding.
 	tagCost = 600
-	// containerCost is the cost of an admonition or a tab.
-	containerCost = 600
 	// containerLineCost is the cost of a line in one container. goldmark keeps a record for each such pair.
 	containerLineCost = 128
 	// urlByteCost is the cost of each byte of a link's target after the first freeURLBytes.
@@ -50,18 +48,10 @@ type parseBudget struct {
 	marks     int                // emphasis marks of this block that goldmark still looks at
 	openers   []*parser.Delimiter
 	paidBlock ast.Node // the last block that was charged by spendOnLongLinks
-	// javaScript is how many more bytes may be searched for the end of JavaScript in MDX.
-	// After that, tags are read as HTML.
-	javaScript int
 }
 
 func newBudget(size int) *parseBudget {
-	const javaScriptPasses = 16
-	return &parseBudget{
-		left:       baseBudget + budgetPerByte*size,
-		spent:      -1,
-		javaScript: min(javaScriptPasses*size, 4*MaxFileSize),
-	}
+	return &parseBudget{left: baseBudget + budgetPerByte*size, spent: -1}
 }
 
 var budgetKey = parser.NewContextKey()

@@ -101,7 +101,7 @@ func TestProseIsCheap(t *testing.T) {
 				return err
 			}
 			documents++
-			_, e := parseTree("a.md", content, 0)
+			_, e := parseTree(content, 0)
 			all := baseBudget + budgetPerByte*len(content)
 			if spent := all - e.left; spent > all/20 {
 				t.Errorf("%s takes %d of %d steps", name, spent, all)
@@ -138,7 +138,7 @@ func TestDefinitionBatches(t *testing.T) {
 					if k > 0 {
 						src = []byte(strings.ReplaceAll("\n"+string(src), "\n", "\n"+quote))
 					}
-					tree, _ := parseTree("a.md", src, 0)
+					tree, _ := parseTree(src, 0)
 					if diff := cmp.Diff(shape(plain.Parse(text.NewReader(src)), src), shape(tree, src)); diff != "" {
 						t.Fatalf("%q and %q, then %q:\n%s", first, second, end, diff)
 					}

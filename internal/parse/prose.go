@@ -81,7 +81,7 @@ func (p *Prose) Span(start, end int) source.Span {
 }
 
 // An anchorEdit replaces a range of a heading's text with what GitHub uses for the anchor. GitHub drops no-break
-// spaces and tags, but keeps emoji codes and attribute lists.
+// spaces and tags, but keeps emoji codes.
 type anchorEdit struct {
 	Range
 	text string

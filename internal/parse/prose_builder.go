@@ -99,15 +99,10 @@ func (b *proseBuilder) inline(n ast.Node) {
 		b.ranged(Inline{Kind: kind}, n)
 	case *extast.Strikethrough:
 		b.ranged(Inline{Kind: Strikethrough}, n)
-	case *mdxInline:
-		b.c.doc.noteJSX(n.Pos())
 	case *Emoji:
 		code := textSegment(n.FirstChild())
 		b.write(n.Value, source.Span{Start: code.Start, End: code.Stop})
 		b.editAnchor(len(n.Value), b.whole[code.Start:code.Stop])
-	case *AttributeList:
-		start := len(strings.TrimRight(b.whole[:n.Pos()], " "))
-		b.editAnchor(n.Pos()-start, b.whole[start:n.end])
 	case *extast.FootnoteLink:
 		b.c.footnoteUses = append(b.c.footnoteUses, footnoteUse{b.c.block.Span.Start, n.Index})
 	case *extast.TaskCheckBox, *extast.FootnoteBacklink:

@@ -1,7 +1,6 @@
 package parse
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -54,14 +53,11 @@ func (c *collector) tableRow(t *Table, node ast.Node) *Row {
 	return r
 }
 
-// commentStart matches the start of a comment in HTML or MDX.
-var commentStart = regexp.MustCompile(`<!--|\{\s*/\*`)
-
 // hideSurplusComment records a comment after the last column, up to the end of its row. goldmark drops those cells
 // without parsing them.
 func (c *collector) hideSurplusComment(r *Row, columns int) {
 	text := c.doc.File.Slice(r.Text)
-	if !strings.Contains(text, "<!--") && !strings.Contains(text, "/*") {
+	if !strings.Contains(text, "<!--") {
 		return
 	}
 	written := SplitRow(text)
@@ -69,8 +65,8 @@ func (c *collector) hideSurplusComment(r *Row, columns int) {
 		return
 	}
 	surplus := written[columns].Start
-	if found := commentStart.FindStringIndex(text[surplus:]); found != nil {
-		c.doc.comments = append(c.doc.comments, source.Span{Start: r.Text.Start + surplus + found[0], End: r.Text.End})
+	if at := strings.Index(text[surplus:], "<!--"); at >= 0 {
+		c.doc.comments = append(c.doc.comments, source.Span{Start: r.Text.Start + surplus + at, End: r.Text.End})
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 	"atelier/internal/base/source"
 )
 
-// WithoutComments returns the Markdown within a span, without the comments of HTML and MDX, and without those
+// WithoutComments returns the Markdown within a span, without HTML comments, and without those
 // in the form "[//]: # (text)". It also leaves out footnotes that nothing cites. Use it for all source text that
 // leaves the repository, because authors expect readers not to see these. Text in code that looks like a comment stays.
 func (d *Document) WithoutComments(within source.Span) string { return d.without(d.comments, within) }

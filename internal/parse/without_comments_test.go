@@ -27,7 +27,6 @@ func TestWithoutComments(t *testing.T) {
 		{"a.md", "> [^a]: x\n>\n>     <!-- y\n>     z -->\n>\n> One.\n", "> \n>\n> One.\n"},
 		{"a.md", "1.  One.\n\n    [^a]: x\n\n    Two.\n", "1.  One.\n\n    \n\n    Two.\n"},
 		{"a.md", "-\tOne.\n\n\t[^a]: x\n\n\tTwo.\n", "-\tOne.\n\n\t\n\n\tTwo.\n"},
-		{"a.mdx", "One{/* x */}.\n\n{/* y\n\nz */}\n\nTwo.\n", "One.\n\nTwo.\n"},
 	} {
 		d := Bytes(c.file, []byte(c.text))
 		if got := d.WithoutComments(source.Span{End: len(c.text)}); got != c.want {

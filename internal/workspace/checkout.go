@@ -67,7 +67,7 @@ func (v *checkoutView) over(disk fs.FS, dir string) (*overlayFS, error) {
 
 // isReadByCheck reports whether the content of a file can matter to the check.
 func isReadByCheck(name string) bool {
-	settings := []string{".json", ".mdc", ".toml", ".yaml", ".yml"}
+	settings := []string{".json", ".mdc", ".yaml", ".yml"}
 	return source.IsMarkdown(name) || lockfile.Contains(name) || slices.Contains(settings, path.Ext(name))
 }
 

@@ -12,7 +12,6 @@ import (
 	"atelier/internal/feature/refactor"
 	"atelier/internal/feature/review"
 	"atelier/internal/feature/roadmap"
-	"atelier/site/nav"
 	"atelier/site/siterules"
 )
 
@@ -28,7 +27,7 @@ var features = []feature{
 		unreadFiles: roadmap.UnreadFiles,
 		plainPaths:  roadmap.PlainPaths,
 	},
-	{checks: siterules.Checks, files: nav.Files},
+	{checks: siterules.Checks},
 }
 
 // A feature is what a package adds to a workspace. Each field is optional.

@@ -14,7 +14,7 @@ import (
 // TestFailingFixes checks that neither an endless fix nor one that breaks the settings discards a good one.
 func TestFailingFixes(t *testing.T) {
 	dir := t.TempDir()
-	for name, text := range map[string]string{"a.md": "typo\n", "b.md": "x\n", "atelier.yaml": "links: files\n"} {
+	for name, text := range map[string]string{"a.md": "typo\n", "b.md": "x\n", "atelier.yaml": "maxMegabytes: 5\n"} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
@@ -39,7 +39,7 @@ func TestFailingFixes(t *testing.T) {
 			add(a, len("typo"), "type")
 		}
 		add(s.Document("b.md").File, 0, "x")
-		settings, _ := s.corpus.Config.Location("links")
+		settings, _ := s.corpus.Config.Location("maxMegabytes")
 		add(settings, 0, "un")
 		return result, nil
 	}

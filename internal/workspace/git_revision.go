@@ -125,13 +125,7 @@ func (s *Snapshot) checkBase(ctx context.Context, rev string) (*check.Base, erro
 			err)
 		cfg = s.corpus.Config.WithFiles(git.OwnPaths(tree))
 	}
-	base := &check.Base{NewlyIgnored: func(paths []string) map[string]bool {
-		ignored, err := repository.IgnoredSince(ctx, commit, paths)
-		if err != nil {
-			w.options.Warnf("changes to .gitignore aren't reported: %v", err)
-		}
-		return ignored
-	}}
+	base := &check.Base{}
 	content, err = read(w.options.BaselineFile, check.BaselineFile)
 	if err != nil {
 		return nil, err
@@ -189,9 +183,5 @@ func (w *Workspace) Origin(ctx context.Context) repourl.Repository {
 
 // treeAt returns the files of the corpus at a commit.
 func (s *Snapshot) treeAt(ctx context.Context, repository *git.Repository, commit string) (fs.FS, error) {
-	also := []string{s.corpus.Config.Phase, check.BaselineFile, agentfiles.StateFile}
-	for _, generator := range s.corpus.Generators() {
-		also = append(also, generator.File)
-	}
-	return repository.Tree(ctx, commit, also...)
+	return repository.Tree(ctx, commit, s.corpus.Config.Phase, check.BaselineFile, agentfiles.StateFile)
 }

@@ -111,7 +111,7 @@ func (g repositoryFS) WouldIgnore(paths []string) map[string]bool {
 	}
 	ignored, err := repository.WouldIgnore(ctx, paths)
 	if err != nil {
-		g.workspace.options.Warnf("links to files that git ignores may be reported as broken: %v", err)
+		g.workspace.options.Warnf("files that git ignores may be reported as outdated: %v", err)
 	}
 	return ignored
 }

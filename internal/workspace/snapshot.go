@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -202,10 +200,6 @@ func (s *Snapshot) ScopeNotes() []string {
 	if cfg.Plain && cfg.File == "" && len(cfg.Corpora) == 0 {
 		notes = append(notes, "Reading all Markdown files. "+nextStep(cfg)+w.RootFlag())
 	}
-	if file := s.generatorAbove(); file != "" {
-		notes = append(notes, fmt.Sprintf("Skipping %s, which is outside of the corpus. "+
-			"To use its links and navigation, run atelier in its folder", w.DisplayPath("../"+file)))
-	}
 	if count := len(xslices.Filter(s.corpus.Paths(), cfg.Omits)); count > 0 {
 		notes = append(notes, fmt.Sprintf("The sparse checkout leaves out %s, whose findings aren't shown",
 			plaintext.Count(count, "document")))
@@ -230,21 +224,4 @@ func nextStep(cfg *config.Config) string {
 		return "To create a configuration and a baseline, run atelier adopt"
 	}
 	return "To write down your own principles, run atelier init"
-}
-
-// generatorAbove returns the name of a file next to the root, such as mkdocs.yml, that probably
-// publishes it, or "". It looks only at names, and only inside the repository.
-func (s *Snapshot) generatorAbove() string {
-	top, prefix := RepositoryOf(s.workspace.dir)
-	if prefix == "" || len(s.corpus.Generators()) > 0 || s.corpus.Config.Origins["links"] != "" {
-		return ""
-	}
-	above, folder := filepath.Split(filepath.Join(top, prefix))
-	entries, _ := os.ReadDir(above) // an unreadable folder only means that the note is left out
-	for _, entry := range entries {
-		if corpus.PublishesFolder(entry.Name(), folder) {
-			return entry.Name()
-		}
-	}
-	return ""
 }

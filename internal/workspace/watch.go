@@ -6,7 +6,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -17,7 +16,6 @@ import (
 	"atelier/internal/base/watch"
 	"atelier/internal/check"
 	"atelier/internal/corpus/filetree"
-	"atelier/site/nav"
 )
 
 // Watch calls changed when it starts, and after each change on disk that can affect a snapshot. It
@@ -68,7 +66,7 @@ func ignoreEvent(cfg *config.Config, name string) bool {
 		return false
 	}
 	base := path.Base(name)
-	isSetting := base == ".gitignore" || name == check.BaselineFile || slices.Contains(nav.PagesFiles, base)
+	isSetting := base == ".gitignore" || name == check.BaselineFile
 	leadsToInput := isWithin(lockfile.Dir, name) || isWithin(cfg.Roadmap, name) || isWithin(cfg.Phase, name)
 	if isSetting || leadsToInput {
 		return false

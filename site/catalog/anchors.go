@@ -32,11 +32,6 @@ type addedIDs struct {
 func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 	out := &addedIDs{map[int]string{}, map[int]string{}, map[source.Span]Heading{}, map[string]bool{}}
 	given := out.given
-	for _, sec := range d.Sections {
-		if sec.CustomID != "" {
-			given[sec.CustomID] = true
-		}
-	}
 	free := func(id string) bool { // the first use of an id wins
 		_, taken := d.Anchors.Lookup(id)
 		taken = taken || given[id]

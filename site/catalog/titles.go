@@ -9,7 +9,6 @@ import (
 	"atelier/internal/corpus"
 	"atelier/internal/feature/matrix"
 	"atelier/internal/parse"
-	"atelier/site/nav"
 )
 
 // Brief limits the length of a title. Pages can repeat a title thousands of times, which could fill the disk.
@@ -110,8 +109,6 @@ func (s *Catalog) Column(number int) (matrix.Column, bool) {
 // ownTitle returns the default title of the site.
 func (s *Catalog) ownTitle() string {
 	switch d := s.HomeDocument(); {
-	case nav.SiteName(s.Corpus) != "":
-		return Brief(nav.SiteName(s.Corpus))
 	case s.Corpus.UsesFormat():
 		return "Principles"
 	case d != nil && d.Title != "":

@@ -1,7 +1,6 @@
 package markdown
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -46,13 +45,16 @@ func (r *renderer) block(n ast.Node) ast.Node {
 	case *ast.List:
 		r.list(n)
 	case *ast.FencedCodeBlock:
-		language, title := r.fenceInfo(n)
-		r.out.Append(r.page.CodeBlock(language, title, r.lines(n)))
+		language := ""
+		if n.Info != nil {
+			language = parse.FenceLanguage(r.text()[n.Info.Segment.Start:n.Info.Segment.Stop])
+		}
+		r.out.Append(r.page.CodeBlock(language, r.lines(n)))
 	case *ast.CodeBlock:
 		if parse.IsMath(n) {
-			r.out.Append(r.page.CodeBlock("math", "", r.lines(n)))
+			r.out.Append(r.page.CodeBlock("math", r.lines(n)))
 		} else {
-			r.out.Append(r.page.CodeBlock("", "", r.lines(n)))
+			r.out.Append(r.page.CodeBlock("", r.lines(n)))
 		}
 	case *ast.ThematicBreak:
 		r.out.Append("<hr>\n")
@@ -62,9 +64,7 @@ func (r *renderer) block(n ast.Node) ast.Node {
 		return r.htmlBlock(n)
 	case *extast.FootnoteList:
 		r.footnotes(n)
-	case *parse.Container:
-		return r.container(n)
-	case *ast.LinkReferenceDefinition, *parse.ContainerTitle:
+	case *ast.LinkReferenceDefinition:
 	default:
 		r.blocks(n)
 	}
@@ -157,9 +157,6 @@ func (r *renderer) heading(n *ast.Heading) {
 	for _, former := range r.page.FormerIDs(sec) {
 		r.out.Element("span", "", r.id(former))
 	}
-	if sec.CustomID != id && r.ownsCustomID(sec) {
-		r.out.Element("span", "", r.id(sec.CustomID))
-	}
 	if abridgment == nil {
 		r.headingText(n, sec)
 		label := markup.Attr("aria-label", "Link to this section")
@@ -169,16 +166,6 @@ func (r *renderer) heading(n *ast.Heading) {
 		r.abridgedHeading(n, sec, tag, abridgment, isTopLevel)
 	}
 	r.out.Append(r.page.MarginNote(sec))
-}
-
-// ownsCustomID reports whether a heading has an {#id} that no other heading or element has taken.
-func (d *Document) ownsCustomID(sec *parse.Section) bool {
-	if sec.CustomID == "" || strings.HasPrefix(sec.CustomID, siteIDPrefix) {
-		return false
-	}
-	owner, _ := d.doc.Anchors.Custom(sec.CustomID)
-	_, taken := d.doc.Anchors.Lookup(sec.CustomID)
-	return owner == sec.Anchor && !taken
 }
 
 func (r *renderer) headingTag(level int) string {
@@ -219,7 +206,10 @@ func (r *renderer) quote(n ast.Node) {
 }
 
 // alertTypes are the types of GitHub's alerts.
-var alertTypes = []string{"note", "tip", "important", "warning", "caution"}
+// alertClasses has the CSS classes for each type of alert.
+var alertClasses = map[string]string{
+	"note": "alert", "tip": "alert", "important": "alert", "warning": "alert warning", "caution": "alert caution",
+}
 
 // alert renders a block quote that starts with a line such as [!NOTE]. For other quotes, it returns false.
 func (r *renderer) alert(n ast.Node) bool {
@@ -230,11 +220,11 @@ func (r *renderer) alert(n ast.Node) bool {
 	first := p.Lines().At(0)
 	kind, found := strings.CutPrefix(strings.TrimSpace(r.text()[first.Start:first.Stop]), "[!")
 	kind, closed := strings.CutSuffix(strings.ToLower(kind), "]")
-	if !found || !closed || !slices.Contains(alertTypes, kind) || r.clip.Len() > 0 {
+	if !found || !closed || alertClasses[kind] == "" || r.clip.Len() > 0 {
 		return false
 	}
-	r.out.Start("div", alertClass(kind))
-	r.out.Element("b", capitalize(kind))
+	r.out.Start("div", markup.Class(alertClasses[kind]))
+	r.out.Element("b", strings.ToUpper(kind[:1])+kind[1:])
 	r.out.Append("\n")
 	if last := p.Lines().Len() - 1; last > 0 {
 		r.clip = source.Span{Start: first.Stop, End: p.Lines().At(last).Stop}
@@ -280,15 +270,6 @@ func isTask(item ast.Node) bool {
 	}
 	_, ok := item.FirstChild().FirstChild().(*extast.TaskCheckBox)
 	return ok
-}
-
-// fenceInfo returns the language and the title of a code block. Both may be empty.
-func (r *renderer) fenceInfo(n *ast.FencedCodeBlock) (language, title string) {
-	if n.Info == nil {
-		return "", ""
-	}
-	info := r.text()[n.Info.Segment.Start:n.Info.Segment.Stop]
-	return parse.FenceLanguage(info), parse.FenceTitle(info)
 }
 
 // htmlBlock writes a block of HTML. Generated blocks are rendered from the model instead.

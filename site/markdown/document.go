@@ -112,18 +112,6 @@ func repeatsTitle(d *parse.Document, sec *parse.Section, defaultTitle string) bo
 	return strings.EqualFold(sec.Anchor, file) || strings.EqualFold(sec.Anchor, path.Base(folder))
 }
 
-// TitleIDs returns the ids for the title, which [Document.Article] omits: GitHub's anchor, and an {#id}.
-// Each may be "".
-func (d *Document) TitleIDs() (anchor, custom string) {
-	switch {
-	case d.title == nil:
-		return "", ""
-	case d.ownsCustomID(d.title):
-		return d.title.Anchor, d.title.CustomID
-	}
-	return d.title.Anchor, ""
-}
-
 // htmlIDs returns the ids that raw HTML sets, including the ids of HTML headings.
 func htmlIDs(d *parse.Document, sections map[int]*parse.Section) map[int][]string {
 	if len(d.RawHTML) == 0 {
@@ -154,4 +142,12 @@ func inQuote(n ast.Node) bool {
 		}
 	}
 	return false
+}
+
+// TitleID returns the anchor of the title, which [Document.Article] omits, or "".
+func (d *Document) TitleID() string {
+	if d.title == nil {
+		return ""
+	}
+	return d.title.Anchor
 }

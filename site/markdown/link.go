@@ -71,13 +71,8 @@ func (r *renderer) externalLink(url, label string) {
 }
 
 func (r *renderer) image(n *ast.Image) {
-	attributes := []markup.Attribute{markup.Attr("title", parse.Unescape(string(n.Title)))}
-	if list, ok := n.NextSibling().(*parse.AttributeList); ok {
-		width := markup.Attr("width", numeric(list.Value("width")))
-		height := markup.Attr("height", numeric(list.Value("height")))
-		attributes = append(attributes, width, height)
-	}
-	r.picture(r.target(r.links[parse.NodeOffset(n)]), parse.ImageText(n, r.text()), attributes...)
+	title := markup.Attr("title", parse.Unescape(string(n.Title)))
+	r.picture(r.target(r.links[parse.NodeOffset(n)]), parse.ImageText(n, r.text()), title)
 }
 
 // picture writes an image. An external image becomes a link, so that pages make no external requests.

@@ -43,8 +43,8 @@ type Page interface {
 
 	// Generated returns the replacement for a generated block, if the name is known.
 	Generated(name string) (content template.HTML, ok bool)
-	// CodeBlock returns the HTML of a code block. The language and the title may be empty.
-	CodeBlock(language, title, code string) template.HTML
+	// CodeBlock returns the HTML of a code block. The language may be empty.
+	CodeBlock(language, code string) template.HTML
 }
 
 // An Abridgment replaces the text of a section with a summary, because another page has that text.

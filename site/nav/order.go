@@ -11,17 +11,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
-
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
-	"atelier/internal/parse"
 )
 
-// sortedContents returns the paths in a folder that no list names. The index is first. The others are sorted by
-// position, then by their order in the index, and then by name.
+// sortedContents returns the paths in a folder that site.nav doesn't name. The index is first. The others are
+// sorted by position, then by their order in the index, and then by name.
 func (b *builder) sortedContents(folder string) []string {
 	type sortKey struct {
 		position float64
@@ -61,23 +57,14 @@ func naturalKey(name string) string {
 	})
 }
 
-// position returns the position of a document or folder among its siblings, or infinity.
+// position returns the "order" in the front matter of a document or of a folder's page, or else infinity.
 func (b *builder) position(name string) float64 {
 	if b.isIndex(name) {
 		return math.Inf(-1)
 	}
-	settings := []map[string]any{b.folderSettings(name)}
 	if d := cmp.Or(b.corpus.Document(name), b.indexOf(name)); d != nil {
-		settings = append(settings, d.Front.Values)
-	}
-	for _, values := range settings {
-		for _, key := range corpus.PositionKeys {
-			switch value := parse.NestedValue(values, key).(type) {
-			case int, int64, uint64, float64, string:
-				if position, err := strconv.ParseFloat(fmt.Sprint(value), 64); err == nil {
-					return position
-				}
-			}
+		if position, err := strconv.ParseFloat(fmt.Sprint(d.Front.Values["order"]), 64); err == nil {
+			return position
 		}
 	}
 	return math.Inf(1)
@@ -158,35 +145,4 @@ func groupByHeading(nodes []*Node, listed map[string]listing) []*Node {
 		return nodes
 	}
 	return out
-}
-
-// folderSettings returns the label, title, and position in the settings file of a folder, or nil.
-func (b *builder) folderSettings(folder string) map[string]any {
-	const maxSize = 8 << 10
-	file := cmp.Or(folderFile(b.corpus, folder, categoryFiles...), folderFile(b.corpus, folder, PagesFiles...))
-	if file == nil || file.Size() > maxSize || source.YAMLTooDeep(file.Text) >= 0 {
-		return nil
-	}
-	parsed, err := parser.ParseBytes([]byte(file.Text), 0) // unlike a decoder, the parser doesn't expand aliases
-	if err != nil || len(parsed.Docs) == 0 {
-		return nil
-	}
-	values := map[string]any{}
-	if mapping, ok := parsed.Docs[0].Body.(*ast.MappingNode); ok {
-		for _, pair := range mapping.Values {
-			if scalar, ok := pair.Value.(ast.ScalarNode); ok {
-				values[pair.Key.GetToken().Value] = scalar.GetValue()
-			}
-		}
-	}
-	return values
-}
-
-func firstString(values map[string]any, keys ...string) string {
-	for _, key := range keys {
-		if text, ok := parse.NestedValue(values, key).(string); ok {
-			return strings.TrimSpace(text)
-		}
-	}
-	return ""
 }

@@ -45,10 +45,10 @@ func (n *Node) Pages() (pages []*Node) {
 	return pages
 }
 
-// A Tree has one node for each published local document outside of domains, and for each other document that a
-// list names. It is immutable.
+// A Tree has one node for each published local document outside of domains, and for each other document that
+// site.nav names. It is immutable.
 type Tree struct {
-	// Root has the document of the home page, unless a list places it.
+	// Root has the document of the home page, unless site.nav places it.
 	Root  *Node
 	nodes map[*corpus.Document]*Node
 }
@@ -61,39 +61,34 @@ type builder struct {
 	routes   *routes.Table
 	nodes    map[*corpus.Document]*Node
 	contents map[string][]string // of the folders that aren't placed yet
-	lists    map[string]*List    // that aren't placed yet, by folder
-	listed   map[string]bool     // the paths that a list names, which their folders leave out
+	listed   map[string]bool     // the paths that site.nav names, which their folders leave out
 }
 
-// Build returns the tree of a corpus. Its top level is the setting, or else the content of the main generator or
-// of the root. All documents outside of that order follow in one section.
+// Build returns the tree of a corpus. Its top level is the setting site.nav, or else the content of the root.
+// The documents that the setting leaves out follow in one section.
 func Build(c *corpus.Corpus, urls *routes.Table) *Tree {
 	documents := xslices.Filter(c.Local().Documents, func(d *corpus.Document) bool {
 		return !d.InFormatDomain() && d.Published()
 	})
 	b := &builder{
 		corpus: c, routes: urls, contents: folderContents(documents),
-		nodes: map[*corpus.Document]*Node{}, lists: map[string]*List{}, listed: map[string]bool{},
+		nodes: map[*corpus.Document]*Node{}, listed: map[string]bool{},
 	}
-	for _, l := range Lists(c) {
-		b.lists[l.Folder] = cmp.Or(b.lists[l.Folder], l)
-	}
-	main := "."
-	if g := c.MainGenerator(); g != nil && b.lists["."] == nil {
-		main = g.Content
+	for _, e := range config.NavLinks(c.Config.Site.Nav) {
+		b.listed[Path(e)] = true
 	}
 	var home *corpus.Document
 	isHome := func(d *corpus.Document) bool { return urls.Document(d) == routes.HomePage }
 	if i := slices.IndexFunc(documents, isHome); i >= 0 {
 		home = documents[i]
 	}
-	root := &Node{Children: b.placeList(main)}
+	root := &Node{Children: b.placeEntries(c.Config.Site.Nav)}
 	b.attach(root, home)
 	if len(root.Children) == 0 {
-		root.Children = b.placeRest(main)
+		root.Children = b.placeRest(".")
 	}
 	linkNeighbors(root)
-	if rest := slices.Concat(b.placeRest(main), b.placeRest(".")); len(rest) > 0 {
+	if rest := b.placeRest("."); len(rest) > 0 {
 		other := &Node{Label: "Other pages", Children: rest}
 		linkNeighbors(other)
 		root.Children = append(root.Children, other)
@@ -122,7 +117,6 @@ func (b *builder) attach(n *Node, d *corpus.Document) {
 	if d != nil && b.nodes[d] == nil {
 		n.Document = d
 		b.nodes[d] = n
-		n.Label = cmp.Or(n.Label, firstString(d.Front.Values, corpus.LabelKeys...))
 	}
 }
 
@@ -134,38 +128,25 @@ func appendNode(nodes []*Node, n *Node) []*Node {
 	return append(nodes, n)
 }
 
-// placeList returns the nodes for the list of a folder. A second call returns nothing.
-func (b *builder) placeList(folder string) []*Node {
-	l := b.lists[folder]
-	if l == nil {
-		return nil
-	}
-	delete(b.lists, folder)
-	for _, e := range l.Links() {
-		b.listed[l.Path(e)] = true
-	}
-	return b.placeEntries(l, l.Entries)
-}
-
-func (b *builder) placeEntries(l *List, entries []config.NavEntry) (nodes []*Node) {
+func (b *builder) placeEntries(entries []config.NavEntry) (nodes []*Node) {
 	for _, e := range entries {
 		n := &Node{Label: e.Title}
-		name := l.Path(e)
+		name := Path(e)
 		switch {
 		case isWebURL(e.Target):
 			n.Label = cmp.Or(e.Title, e.Target)
 			n.URL = e.Target
 		case isWildcard(e) && e.Title == "":
-			nodes = append(append(nodes, b.placeList(name)...), b.placeRest(name)...)
+			nodes = append(nodes, b.placeRest(name)...)
 		case b.contents[name] != nil:
 			n = b.placeFolder(name)
 			n.Label = cmp.Or(e.Title, n.Label)
-		case name == "" && b.startsWithIndex(l, e):
-			b.attach(n, b.corpus.Document(l.Path(e.Children[0])))
+		case name == "" && b.startsWithIndex(e):
+			b.attach(n, b.corpus.Document(Path(e.Children[0])))
 		default:
 			b.attach(n, publishedDocument(b.corpus, name))
 		}
-		n.Children = append(n.Children, b.placeEntries(l, e.Children)...)
+		n.Children = append(n.Children, b.placeEntries(e.Children)...)
 		if n.Document == nil {
 			n.Label = cmp.Or(n.Label, "Untitled")
 		}
@@ -175,8 +156,8 @@ func (b *builder) placeEntries(l *List, entries []config.NavEntry) (nodes []*Nod
 }
 
 // startsWithIndex reports whether the first entry of a section is the index of a folder and has no title.
-func (b *builder) startsWithIndex(l *List, section config.NavEntry) bool {
-	return len(section.Children) > 0 && section.Children[0].Title == "" && b.isIndex(l.Path(section.Children[0]))
+func (b *builder) startsWithIndex(section config.NavEntry) bool {
+	return len(section.Children) > 0 && section.Children[0].Title == "" && b.isIndex(Path(section.Children[0]))
 }
 
 func (b *builder) isIndex(name string) bool {
@@ -192,21 +173,20 @@ func (b *builder) indexOf(folder string) *corpus.Document {
 }
 
 func (b *builder) placeFolder(folder string) *Node {
-	label := firstString(b.folderSettings(folder), "label", "title")
-	n := &Node{Label: label}
+	n := &Node{}
 	if index := b.indexOf(folder); index != nil && !b.listed[index.Path] {
 		b.attach(n, index)
 	}
 	listed := b.indexOrder(folder)
-	n.Children = append(b.placeList(folder), groupByHeading(b.placeRest(folder), listed)...)
+	n.Children = groupByHeading(b.placeRest(folder), listed)
 	name := NameTitle(path.Base(folder))
 	if n.Document == nil || (len(n.Children) > 0 && !namesSection(n.Document.Title, name)) {
-		n.Label = cmp.Or(n.Label, name)
+		n.Label = name
 	}
 	return n
 }
 
-// placeRest returns the nodes for everything in a folder that no list names. A second call returns nothing.
+// placeRest returns the nodes for everything in a folder that site.nav doesn't name. A second call returns nothing.
 func (b *builder) placeRest(folder string) (nodes []*Node) {
 	names := b.sortedContents(folder)
 	delete(b.contents, folder)

@@ -13,7 +13,7 @@ import (
 )
 
 // CodeBlock implements [markdown.Page].
-func (p *placement) CodeBlock(language, title, code string) template.HTML {
+func (p *placement) CodeBlock(language, code string) template.HTML {
 	var w markup.Writer
 	if language == parse.DiagramLanguage { // without JavaScript, readers see the source of the diagram
 		script := routes.Relative(p.url, theme.DiagramScript, "")
@@ -24,11 +24,7 @@ func (p *placement) CodeBlock(language, title, code string) template.HTML {
 	}
 	name := languageName(language)
 	w.Append(`<figure class="code"><figcaption>`)
-	if title != "" {
-		w.Element("b", title)
-	} else {
-		w.Text(name)
-	}
+	w.Text(name)
 	w.Append(`<button type="button" class="tool js-only" data-copy="code"><span>Copy</span></button></figcaption>`)
 	w.Start("pre", markdown.Scrollable("", strings.TrimSpace(name+" example"))...)
 	w.Append("<code>" + p.s.options.Highlighter.HTML(language, code) + "</code></pre></figure>\n")

@@ -27,7 +27,7 @@ var commonMarkDifferences = map[string][]int{
 		21, 31, 155, 174, 175, 184, 187, 344, 476, 477, 494, 630, 631, 642, 643,
 	},
 	"placeholders and unfinished tags stay visible":                                           {150, 156, 157, 158, 201, 491, 613},
-	"components of other site generators are left out, and their content is Markdown":         {163, 524, 536, 614, 615, 616, 617},
+	"unknown elements are left out, as on GitHub":                                             {163, 524, 536, 614, 615, 616, 617},
 	"scripts, styles, and form fields are removed":                                            {170, 171, 172, 173, 176, 178},
 	"only the schemes http, https, mailto, and tel are linked":                                {596, 598, 599, 601},
 	"bare URLs and email addresses are links, as on GitHub":                                   {602, 608, 611, 612},

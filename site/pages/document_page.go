@@ -24,9 +24,9 @@ import (
 // documentPage is the page of a document. A domain's overview abridges its principles, and lists its guides.
 type documentPage struct {
 	*frame
-	// ID and CustomID are the anchors of the title. Heading is empty if the text has a title in raw HTML.
-	ID, CustomID string
-	Heading      template.HTML
+	// ID is the anchor of the title. Heading is empty if the text has a title in raw HTML.
+	ID      string
+	Heading template.HTML
 	// Status is the status of a document whose rules aren't in force, or "".
 	Status string
 	// These are the primary principles, the other principles, and the cross-links of the derivation header.
@@ -68,7 +68,7 @@ func (s *builder) document(d *corpus.Document) view {
 	v.Description = catalog.Describe(d)
 	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
 	v.Findings = s.findingsWithin(d, source.Span{End: len(d.File.Text)}, "")
-	v.ID, v.CustomID = s.renderable(d).TitleIDs()
+	v.ID = s.renderable(d).TitleID()
 	introduction, sections := s.articleParts(d, url)
 	if s.lacksMatrixBlock(d) {
 		sections += s.generated(matrix.Principles, url) // the domains that the file still lacks

@@ -21,8 +21,8 @@ import (
 type homePage struct {
 	*frame
 	Headline string
-	// ID and CustomID are the anchors of the headline.
-	ID, CustomID string
+	// ID is the anchor of the headline.
+	ID string
 	// TitleInText means that the text has a title in raw HTML, which replaces the headline.
 	TitleInText bool
 	// Examples are searches to try.
@@ -107,7 +107,7 @@ func (s *builder) homeText(p *homePage, d *corpus.Document) {
 	p.Headline = cmp.Or(catalog.Brief(d.Title), s.Title)
 	p.Description = catalog.Describe(d)
 	p.Title = p.Headline
-	p.ID, p.CustomID = s.renderable(d).TitleIDs()
+	p.ID = s.renderable(d).TitleID()
 	title, untitled := markdown.TitleSection(d.Document, s.DocumentTitle(d))
 	p.TitleInText = title == nil && !untitled
 	p.Text = s.articleOf(d, routes.HomePage)

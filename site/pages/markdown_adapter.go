@@ -222,7 +222,7 @@ func (p *placement) otherLines(name string, render genblock.Renderer) template.H
 	var w markup.Writer
 	w.Start("details", markup.Class("fold"))
 	w.Element("summary", "Outdated or hand-written lines of this generated section")
-	w.Append(p.CodeBlock("", "", strings.Join(lines, "\n")))
+	w.Append(p.CodeBlock("", strings.Join(lines, "\n")))
 	w.End("details")
 	return w.HTML()
 }

@@ -13,7 +13,7 @@ import (
 func TestNavigation(t *testing.T) {
 	const untitled = "Intro.\n\n## First\n\nOne.\n\n## Second\n"
 	files := TreeOf(t, corpustest.FS(map[string]string{
-		"mkdocs.yml":       "site_name: Handbook\nnav:\n- Guides:\n  - g/README.md\n  - <Setup>: g/z.md\n- 02-on_call.md\n",
+		"atelier.yaml":     "site:\n  title: Handbook\n  nav:\n  - Guides: [docs/g/README.md, <Setup>: docs/g/z.md]\n  - docs/02-on_call.md\n",
 		"docs/g/README.md": "# All guides\n", "docs/g/z.md": untitled, "docs/02-on_call.md": untitled,
 	}))
 	Crawl(t, files, "")
@@ -30,22 +30,6 @@ func TestNavigation(t *testing.T) {
 	}
 }
 
-func TestSiteNameFromGenerator(t *testing.T) {
-	for _, test := range []struct{ file, text, want string }{
-		{"mkdocs.yml", "site_name: Our Book # comment\n", "Our Book"},
-		{"book.toml", "[book]\ntitle = \"Our Book\"\n", "Our Book"},
-		{"docusaurus.config.js", "export default {\n  footer: {\n    title: 'More',\n  },\n  title: 'Our Book',\n}", "Our Book"},
-		{"docusaurus.config.js", "module.exports = {title: 'Our Book'}", "Our Book"},
-		{"docusaurus.config.js", "export default {\n  title: name,\n}", "Documents"},
-		{"_config.yml", "callouts:\n  note:\n    title: Note\n", "Documents"},
-	} {
-		files := TreeOf(t, corpustest.FS(map[string]string{test.file: test.text, "index.md": "Text.\n"}))
-		if !strings.Contains(ContentOf(t, files, "index.html"), "<title>"+test.want+"</title>") {
-			t.Errorf("the site for %q isn't named %q", test.text, test.want)
-		}
-	}
-}
-
 func TestPagesShowOnlyPartOfALargeTree(t *testing.T) {
 	documents := map[string]string{}
 	for i := range pages.MaxListed + 20 {
@@ -56,26 +40,5 @@ func TestPagesShowOnlyPartOfALargeTree(t *testing.T) {
 		if strings.Contains(page, text) != want {
 			t.Errorf("the page contains %s: got %t, want %t", text, !want, want)
 		}
-	}
-}
-
-func TestHomePageOfAGenerator(t *testing.T) {
-	documents := map[string]string{
-		"mkdocs.yml": "site_name: Handbook\n", "README.md": "# How to build\n",
-		"docs/index.md": "# Welcome\n\n[A](a.md)\n", "docs/a.md": "# A\n\n[Back](index.md#welcome)\n",
-	}
-	files := TreeOf(t, corpustest.FS(documents))
-	Crawl(t, files, "")
-	for url, want := range map[string]string{
-		"index.html": "Welcome</h1>", "readme.html": "How to build</h1>", "docs/a.html": `"../index.html#welcome"`,
-		"docs/index.html": "url=../index.html", "docs/index.md": "[A](a.md)", "llms.txt": "(docs/index.md)",
-	} {
-		if !strings.Contains(ContentOf(t, files, url), want) {
-			t.Errorf("%s lacks %s", url, want)
-		}
-	}
-	documents["index.md"] = "# Own\n"
-	if !strings.Contains(ContentOf(t, TreeOf(t, corpustest.FS(documents)), "index.html"), "Own</h1>") {
-		t.Error("the index in the root isn't the home page")
 	}
 }

@@ -24,14 +24,14 @@ func TestLongSiteTitleIsShortened(t *testing.T) {
 	}
 }
 
-func TestTitleAppearsOnceWithItsIDs(t *testing.T) {
+func TestTitleAppearsOnceWithItsID(t *testing.T) {
 	for _, marks := range []string{"#", "##", "###"} {
-		text := "---\ntitle: On call\n---\n\n" + marks + " On Call {#duty}\n\n#### First\n\n## Second\n"
+		text := "---\ntitle: On call\n---\n\n" + marks + " On Call\n\n#### First\n\n## Second\n"
 		files := TreeOf(t, corpustest.FS(map[string]string{"index.md": text, "a.md": text}))
 		for _, url := range []string{"index.html", "a.html"} {
 			page := PageOf(t, files, url)
-			Only(t, Only(t, page, "h1", "id", "on-call-duty"), "span", "id", "duty")
-			Only(t, page, "", "id", "on-call-duty")
+			Only(t, page, "h1", "id", "on-call")
+			Only(t, page, "", "id", "on-call")
 			Only(t, page, "h2", "id", "first")
 			Only(t, page, "h2", "id", "second")
 		}

@@ -145,15 +145,15 @@ func TestHostileHTML(t *testing.T) {
 // TestFrontMatterTitle checks that the title from the front matter is used everywhere.
 func TestFrontMatterTitle(t *testing.T) {
 	files := TreeOf(t, fstest.MapFS{
-		"wiki/iota.md":  {Data: []byte("---\ntitle: Iota\n---\n\n## Summary\n\nText of [hugo](hugo.md).\n")},
-		"wiki/hugo.md":  {Data: []byte("+++\ntitle = \"Hugo & co\"\n+++\n\n## Summary\n\nSee [iota](iota.md).\n")},
+		"wiki/iota.md":  {Data: []byte("---\ntitle: Iota\n---\n\n## Summary\n\nText of [kappa](kappa.md).\n")},
+		"wiki/kappa.md": {Data: []byte("---\ntitle: Kappa & co\n---\n\n## Summary\n\nSee [iota](iota.md).\n")},
 		"wiki/long.md":  {Data: []byte("---\ntitle: Short\n---\n# The Long Title\n\n## Summary\n")},
 		"wiki/image.md": {Data: []byte("# ![Cheat Sheets](a.svg)\n\n## ![Part](a.svg)\n\nText.\n\n## More\n")},
 		"wiki/html.md":  {Data: []byte("<h1 align=\"center\">Tool</h1>\n\n## Use\n\nText.\n")},
 		"wiki/a.svg":    {Data: []byte(`<svg xmlns="http://www.w3.org/2000/svg"/>`)},
 	})
 	for name, want := range map[string]string{
-		"iota": "Iota|1 Iota|2 Summary", "hugo": "Hugo & co|1 Hugo & co|2 Summary", "long": "Short|1 The Long Title|2 Summary",
+		"iota": "Iota|1 Iota|2 Summary", "kappa": "Kappa & co|1 Kappa & co|2 Summary", "long": "Short|1 The Long Title|2 Summary",
 		"image": "Cheat Sheets|1|2|2 More", "html": "Tool|1 Tool|2 Use",
 	} {
 		page := ParsePage(t, []byte(ContentOf(t, files, "wiki/"+name+".html"))).Root

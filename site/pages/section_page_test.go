@@ -53,7 +53,7 @@ func TestLongIndexGroupsItsPages(t *testing.T) {
 }
 
 func TestHeadingThatRepeatsTheLabelIsTheTitle(t *testing.T) {
-	files := TreeOf(t, Archive("-- SUMMARY.md --\n- [Tying up](a.md)\n-- a.md --\n## Tying up\n\nText.\n"))
+	files := TreeOf(t, Archive("-- atelier.yaml --\nsite: {nav: [Tying up: a.md]}\n-- a.md --\n## Tying up\n\nText.\n"))
 	text := TextOf(Only(t, PageOf(t, files, "a.html"), "article", "", ""))
 	if text != "Text." {
 		t.Errorf("the text below the title is %q", text)

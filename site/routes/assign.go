@@ -19,7 +19,6 @@ type Table struct {
 	Indexes IndexPages
 
 	documents     map[*corpus.Document]string
-	movedHome     Alias // the default URL of a home page from a subfolder, or zero
 	files         map[string]string
 	aliases       []Alias
 	pages         []string // the claimed HTML files
@@ -101,15 +100,6 @@ func (t *Table) Principle(p *corpus.Principle) (page, fragment string) {
 	return t.documents[p.Document], cmp.Or(RuleID(p), p.Section.Anchor)
 }
 
-// Markdown returns the URL of a document's Markdown copy. The copy of a home page stays in its folder, because
-// its links are relative.
-func (t *Table) Markdown(d *corpus.Document) string {
-	if d == t.movedHome.Document {
-		return MarkdownURL(t.movedHome.Path)
-	}
-	return MarkdownURL(t.documents[d])
-}
-
 // File returns the URL of a linked file, or "" if the file isn't published.
 func (t *Table) File(name string) string { return t.files[name] }
 
@@ -184,12 +174,8 @@ func (t *Table) reserve(c *corpus.Corpus) {
 
 func (t *Table) assignDocuments(c *corpus.Corpus) {
 	var late []*corpus.Document
-	home := generatorHome(c)
 	for _, d := range c.Documents {
 		page := wantedPage(c, d)
-		if page == HomePage && home != nil {
-			page = readmePage
-		}
 		if page == HomePage && t.taken[FoldPath(MarkdownURL(page))] == "" {
 			t.documents[d] = page // shown at the top of the home page
 			t.claim(MarkdownURL(page), d.Path)
@@ -211,11 +197,6 @@ func (t *Table) assignDocuments(c *corpus.Corpus) {
 	}
 	for _, d := range c.Unlisted {
 		t.documents[d], _ = t.claimFree(wantedPage(c, d), "-document", "", d.Path)
-	}
-	if home != nil {
-		t.movedHome = Alias{home, t.documents[home]}
-		t.documents[home] = HomePage
-		t.aliases = append(t.aliases, t.movedHome)
 	}
 }
 
@@ -291,3 +272,6 @@ func (t *Table) assignSiteFiles(c *corpus.Corpus) {
 		}
 	}
 }
+
+// Markdown returns the URL of a document's Markdown copy.
+func (t *Table) Markdown(d *corpus.Document) string { return MarkdownURL(t.documents[d]) }

@@ -77,24 +77,6 @@ func wantedPage(c *corpus.Corpus, d *corpus.Document) string {
 	return path.Join(folder, HomePage)
 }
 
-// generatorHome returns the start page of the main generator if it must move up to become the home page, or else nil.
-func generatorHome(c *corpus.Corpus) *corpus.Document {
-	g := c.MainGenerator()
-	if g == nil || g.Content == "." || c.UsesFormat() || hasIndex(c, ".") {
-		return nil
-	}
-	if g.Content == path.Dir(g.File) && !hasIndex(c, g.Content) {
-		return nil // a README next to the configuration usually explains how to build the site
-	}
-	start := path.Join(g.Content, HomePage)
-	for _, d := range c.Documents {
-		if wantedPage(c, d) == start {
-			return d
-		}
-	}
-	return nil
-}
-
 // PublicPath returns the place of a file or folder in the site. Imported files are in "imported",
 // because many hosts don't serve hidden folders.
 func PublicPath(name string) string {
@@ -105,7 +87,7 @@ func PublicPath(name string) string {
 }
 
 func hasIndex(c *corpus.Corpus, folder string) bool {
-	names := []string{"index.md", "index.mdx", "index.markdown", "Index.md", "INDEX.md", "_index.md"}
+	names := []string{"index.md", "index.markdown", "Index.md", "INDEX.md"}
 	return slices.ContainsFunc(names, func(name string) bool { return c.Document(path.Join(folder, name)) != nil })
 }
 

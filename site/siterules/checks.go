@@ -25,7 +25,7 @@ var Checks = check.Catalog{
 		{
 			Name:     "site/dangling-nav-entry",
 			Summary:  "an entry of the navigation leads to no document",
-			Severity: diag.Warning,
+			Severity: diag.Error,
 			Tier:     diag.TierIndependent,
 			Corpus:   siteDanglingNavEntry,
 		},

@@ -50,13 +50,17 @@ func BuildCorpus(t testing.TB, c *corpus.Corpus, fsys fs.FS, o site.Options) []F
 // TreeOf builds the site of a plain Markdown tree.
 func TreeOf(t *testing.T, fsys fs.FS) []File {
 	t.Helper()
-	cfg := config.Default()
+	settings, _ := fs.ReadFile(fsys, config.FileName) // the file is optional
+	cfg, err := config.Parse(config.FileName, settings, check.KnownNames(nil))
+	if err != nil {
+		t.Fatal(err)
+	}
 	cfg.Collections = []string{"**/*.md"}
 	c, err := corpus.Load(t.Context(), fsys, cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return BuildCorpus(t, c, fsys, site.Options{})
+	return BuildCorpus(t, c, fsys, site.Options{Title: cfg.Site.Title})
 }
 
 // BuildWith loads the corpus of a file system, and renders it with options.

@@ -18,6 +18,7 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 )
 
 // SiteMarker is the name of the file that marks a folder as a site that atelier has built.
@@ -55,9 +56,6 @@ type Config struct {
 	NotCitations []string
 	// MaxMegabytes limits the total size of the documents, in millions of bytes.
 	MaxMegabytes int
-	// Links says how all links are resolved. If it is empty, the documents of another site generator
-	// use [LinksAsPages], and all others use [LinksAsFiles].
-	Links LinkMode
 	// UncheckedLinks are prefixes of link destinations that exist only on the published site, such as "../153".
 	UncheckedLinks []string
 	// CodePaths map source code to the domains that apply to it.
@@ -395,17 +393,18 @@ type Value struct {
 
 // Values returns the effective values, in the order of the documentation.
 func (c *Config) Values() []Value {
+	navTargets := xslices.Map(NavLinks(c.Site.Nav), func(e NavEntry) string { return e.Target })
 	values := []Value{
 		{"collections", list(c.Collections), ""}, {"pages", list(c.Pages), ""}, {"exclude", list(c.Exclude), ""},
 		{"manifest", c.Manifest, ""}, {"roadmap", c.Roadmap, ""}, {"phase", c.Phase, ""},
 		{"matrix", c.Matrix, ""}, {"review", c.Review, ""},
-		{"notCitations", list(c.NotCitations), ""}, {"links", string(cmp.Or(c.Links, LinksAsFiles)), ""},
+		{"notCitations", list(c.NotCitations), ""},
 		{"uncheckedLinks", list(c.UncheckedLinks), ""},
 		{"maxMegabytes", strconv.Itoa(c.MaxMegabytes), ""},
 		{"site.title", c.Site.Title, ""}, {"site.baseURL", c.Site.BaseURL, ""},
 		{"site.repository", c.Site.Repository, ""},
 		{"import.from", c.Import.From, ""}, {"import.domains", list(c.Import.Domains), ""},
-		{"site.exports", list(c.Site.Exports), ""}, {"site.nav", list(navTargets(c.Site.Nav)), ""},
+		{"site.exports", list(c.Site.Exports), ""}, {"site.nav", list(navTargets), ""},
 	}
 	values = append(values, c.Site.values()...)
 	for _, word := range slices.Sorted(maps.Keys(c.Site.Synonyms)) {

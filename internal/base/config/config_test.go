@@ -231,8 +231,6 @@ func TestSchema(t *testing.T) {
 			text.WriteString("import: {from: a, domains: [b]}\n")
 		case "exceptions":
 			text.WriteString("exceptions: [{item: a, reason: b, until: never}]\n")
-		case "links":
-			text.WriteString("links: pages\n")
 		case "principles":
 			text.WriteString("principles: [{files: [a, \"!b\"], each: h2, with: id, under: a, skip: [b], domain: c}]\n")
 		case "manifest", "roadmap":

@@ -117,7 +117,6 @@ var keys = []key{
 	{"exclude", func(r *reader, n ast.Node) { r.globs(n, "exclude", &r.config.Exclude) }},
 	{"ignores", (*reader).ignores},
 	{"import", (*reader).importSetting},
-	{"links", (*reader).linkMode},
 	{"manifest", func(r *reader, n ast.Node) { r.existing(n, "file", "manifest", &r.config.Manifest) }},
 	{"matrix", func(r *reader, n ast.Node) { r.existing(n, "folder", "matrix", &r.config.Matrix) }},
 	{"maxMegabytes", func(r *reader, n ast.Node) { r.positive(n, "maxMegabytes", &r.config.MaxMegabytes) }},

@@ -1,11 +1,9 @@
 package config
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
 
 	"atelier/internal/base/source"
 )
@@ -19,35 +17,6 @@ type NavEntry struct {
 	Target   string
 	Span     source.Span
 	Children []NavEntry
-}
-
-// navBlock matches the top-level key "nav" with its value.
-var navBlock = regexp.MustCompile(`(?m)^nav[ \t]*:.*(?:\n(?:[ \t#\]-].*)?$)*`)
-
-// ParseMkDocsNav returns the valid entries of "nav" in a YAML file, which has the format of site.nav.
-// It doesn't parse the rest of the file, because that may have tags that only Python can read.
-// The second result is false if the value is too large, or isn't valid YAML.
-func ParseMkDocsNav(file *source.File) (entries []NavEntry, readable bool) {
-	at := navBlock.FindStringIndex(file.Text)
-	if at == nil {
-		return nil, true
-	}
-	if at[1]-at[0] > maxSize {
-		return nil, false
-	}
-	text := strings.Repeat("\n", file.Line(at[0])-1) + file.Text[at[0]:at[1]] // keeps the line numbers
-	if source.YAMLTooDeep(text) >= 0 {
-		return nil, false
-	}
-	parsed, err := parser.ParseBytes([]byte(text), 0)
-	if err != nil || len(parsed.Docs) == 0 || parsed.Docs[0].Body == nil {
-		return nil, false
-	}
-	r := &reader{config: &Config{text: file}}
-	if pairs := r.pairs(parsed.Docs[0].Body, "nav"); len(pairs) > 0 {
-		entries = r.nav(pairs[0].Value)
-	}
-	return entries, true
 }
 
 // nav reads a list whose elements are "path", "Title: path", or "Title: list".
@@ -85,13 +54,13 @@ func (r *reader) navLink(title string, n ast.Node) NavEntry {
 	return NavEntry{Title: title, Target: target, Span: span}
 }
 
-// navTargets returns the targets of all entries, in order.
-func navTargets(entries []NavEntry) (targets []string) {
+// NavLinks returns the entries that have a target, at any depth, in order.
+func NavLinks(entries []NavEntry) (links []NavEntry) {
 	for _, e := range entries {
 		if e.Target != "" {
-			targets = append(targets, e.Target)
+			links = append(links, e)
 		}
-		targets = append(targets, navTargets(e.Children)...)
+		links = append(links, NavLinks(e.Children)...)
 	}
-	return targets
+	return links
 }

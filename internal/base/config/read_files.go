@@ -1,10 +1,13 @@
 package config
 
 import (
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
+
+	"atelier/internal/base/source"
 )
 
 // EveryFile is the glob of all Markdown files, and the default of the setting "pages".
@@ -41,4 +44,19 @@ func (c *Config) IsOtherFolder(folder string) bool {
 		return strings.HasPrefix(glob+"/", folder+"/") || (isBelow && hasFolders)
 	}
 	return slices.Contains(c.Pages, EveryFile) && !slices.ContainsFunc(c.NamedDocuments(), leadsInto)
+}
+
+// MatchDocument reports whether a path is a Markdown file that one of the globs selects. A glob
+// that ends in "*.md" also selects the other Markdown extensions.
+func MatchDocument(globs []string, name string) bool {
+	if !source.IsMarkdown(name) {
+		return false
+	}
+	if matches := Match(globs, name); matches || path.Ext(name) == ".md" {
+		return matches
+	}
+	anyName := slices.DeleteFunc(slices.Clone(globs), func(glob string) bool {
+		return !strings.HasSuffix(glob, "*.md")
+	})
+	return Match(anyName, source.TrimMarkdownExt(name)+".md")
 }

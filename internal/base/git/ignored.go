@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -101,34 +100,6 @@ func (r *Repository) listIgnored(ctx context.Context, input io.Reader, args ...s
 			"simplify the patterns in .gitignore", ignoreTimeout, r.dir)
 	}
 	return nil, fmt.Errorf("cannot list the files that git ignores in %s: %w", r.dir, err)
-}
-
-// IgnoredSince reports which paths git ignores because of a line that a .gitignore file didn't have
-// at a commit. The paths don't have to exist.
-func (r *Repository) IgnoredSince(ctx context.Context, commit string, paths []string) (map[string]bool, error) {
-	input := strings.NewReader(strings.Join(paths, "\x00"))
-	fields, err := r.listIgnored(ctx, input, "check-ignore", "--verbose", "-z", "--stdin")
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
-		return nil, nil // no path is ignored
-	}
-	out := map[string]bool{}
-	oldLines := map[string][]string{}
-	for ; len(fields) >= 4; fields = fields[4:] {
-		file := fields[0]
-		pattern := fields[2]
-		name := fields[3]
-		if !filepath.IsLocal(file) || filepath.Base(file) != ".gitignore" || strings.HasPrefix(pattern, "!") {
-			continue
-		}
-		if oldLines[file] == nil {
-			text, _ := r.run(ctx, "cat-file", "blob", commit+":"+file) // a new file had no lines
-			oldLines[file] = strings.Split(string(text), "\n")
-		}
-		out[name] = !slices.ContainsFunc(oldLines[file], func(line string) bool {
-			return strings.TrimSpace(line) == strings.TrimSpace(pattern)
-		})
-	}
-	return out, err
 }
 
 // IgnoreFiles returns, for each of some paths that git ignores, the file with the pattern. Both are

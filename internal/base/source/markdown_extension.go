@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// IsMarkdown reports whether a path ends in .md, .markdown, or .mdx, in any capitalization.
+// IsMarkdown reports whether a path ends in .md or .markdown, in any capitalization.
 func IsMarkdown(name string) bool {
 	switch strings.ToLower(path.Ext(name)) {
-	case ".md", ".markdown", ".mdx":
+	case ".md", ".markdown":
 		return true
 	}
 	return false

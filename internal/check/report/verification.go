@@ -43,6 +43,9 @@ func Verify(f *Findings) Verification {
 		counts = v.citations()
 	}
 	v.uncheckedParts()
+	if skipped := SkippedSyntax(f.Corpus); skipped != "" {
+		v.add(skipped, "check them with that generator; to hide this line, list the files in the setting “exclude”")
+	}
 	if len(counts) > 0 {
 		v.out.Verified = "verified " + plaintext.List(counts, "and")
 		v.skippedRules()
@@ -259,4 +262,14 @@ func someOf(names []string) string {
 		names = append(names[:maxListed], fmt.Sprint(others, " more"))
 	}
 	return plaintext.List(names, "and")
+}
+
+// SkippedSyntax names what atelier skips in a tree that is written for another site generator. For other trees, it
+// returns "".
+func SkippedSyntax(c *corpus.Corpus) string {
+	files := c.GeneratorFiles()
+	if len(files) == 0 {
+		return ""
+	}
+	return "atelier skips " + someOf(files) + ", and links in the syntax of other site generators"
 }

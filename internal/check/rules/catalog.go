@@ -36,7 +36,7 @@ var catalog = []struct {
 			Summary: "formatting or an invisible character makes atelier read a text differently than people do"},
 		{Name: "markdown/accidental-list", Severity: diag.Warning, Heuristic: true, Document: markdownAccidentalList,
 			Summary: "a wrapped line accidentally starts a list or a heading"},
-		// Generators end front matter in other ways.
+		// Other tools accept front matter that isn't valid YAML.
 		{Name: "markdown/front-matter", Severity: diag.Error, Heuristic: true, Corpus: markdownFrontMatter,
 			Summary: "the front matter is invalid"},
 		{Name: "markdown/malformed", Severity: diag.Warning, Document: markdownMalformed,
@@ -154,9 +154,7 @@ var catalog = []struct {
 			Summary: "a link points to a file that isn't published on the site"},
 		{Name: "link/outside-root", Severity: diag.Error, Document: eachLink(linkOutsideRoot),
 			Summary: "a link or path points outside the corpus"},
-		{Name: "link/page-address", Severity: diag.Info, Corpus: linkPageAddress,
-			Summary: "links point to published pages instead of files"},
-		{Name: "link/malformed", Severity: diag.Warning, Syntax: true, Document: linkMalformed,
+		{Name: "link/malformed", Severity: diag.Warning, Document: linkMalformed,
 			Summary: "text looks like a link, but readers can't follow it"},
 		{Name: "link/text-mismatch", Severity: diag.Error, Heuristic: true, Document: linkTextMismatch,
 			Summary: "the text of a link names something other than its target"},

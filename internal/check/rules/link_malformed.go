@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"path"
 	"slices"
 	"sort"
 	"strings"
@@ -19,15 +18,14 @@ func linkMalformed(p *check.Pass, d *corpus.Document) {
 	repeatedLabels(p, d)
 	unusedFootnotes(p, d)
 	for _, l := range d.MalformedLinks {
-		p.Report(malformedLink(d, l).InfoIf(l.InHTML && p.Corpus.LinkGenerator(d.Path) != nil))
+		p.Report(malformedLink(d, l))
 	}
 	for _, l := range d.MalformedLinkDefs {
 		p.Report(malformedLinkDef(d, l))
 	}
-	hasDraftChapters := path.Base(d.Path) == "SUMMARY.md" // mdBook writes a chapter without a page as [Title]()
 	for _, l := range d.Links {
 		isEmpty := l.Destination == "" && l.Definition == nil && l.Kind != parse.AutoLink
-		if isEmpty && !l.Generated && !hasDraftChapters {
+		if isEmpty && !l.Generated {
 			text := d.File.Slice(l.Whole)
 			p.Report(diag.At(d.File, l.Whole, text).Say("the link %s has no destination", InQuotes(text)).
 				Help("add a URL or a path between the parentheses, or remove the link"))

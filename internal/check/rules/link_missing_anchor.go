@@ -18,11 +18,10 @@ import (
 
 func linkMissingAnchor(p *check.Pass, d *corpus.Document) {
 	missingOwnSections(p, d)
-	attributes := customIDCache{}
 	cited(p.Corpus, d, func(ref *corpus.Reference) {
 		switch {
 		case ref.Problem == corpus.NoAnchor:
-			p.Report(missingAnchor(ref, attributes).About(ref.Path))
+			p.Report(missingAnchor(ref).About(ref.Path))
 		case ref.Mention != nil && ref.Mention.Pattern != nil && ref.Status == corpus.Resolved && ref.Target != nil:
 			p.Report(wrongPatternTitle(ref))
 		}
@@ -30,7 +29,7 @@ func linkMissingAnchor(p *check.Pass, d *corpus.Document) {
 }
 
 // missingAnchor returns the finding for an unknown principle, pattern, section, or fragment.
-func missingAnchor(ref *corpus.Reference, attributes customIDCache) *diag.Diagnostic {
+func missingAnchor(ref *corpus.Reference) *diag.Diagnostic {
 	if m := ref.Mention; m != nil {
 		switch {
 		case m.Principle > 0:
@@ -50,7 +49,7 @@ func missingAnchor(ref *corpus.Reference, attributes customIDCache) *diag.Diagno
 			Help("link to the document that has the heading").
 			Say("the folder “%s” has no README, so it has no anchor “#%s”", ref.Path, ref.Anchor)
 	}
-	return missingFragment(ref, attributes.of(ref.Target)[ref.Anchor])
+	return missingFragment(ref)
 }
 
 func missingPrinciple(ref *corpus.Reference) *diag.Diagnostic {
@@ -99,59 +98,27 @@ func sectionNumbers(d *corpus.Document) []int {
 	return out
 }
 
-// A customIDCache has each document's headings that end in {#id}, by id.
-type customIDCache map[*corpus.Document]map[string]*parse.Section
-
-func (b customIDCache) of(d *corpus.Document) map[string]*parse.Section {
-	sections, ok := b[d]
-	if !ok {
-		sections = map[string]*parse.Section{}
-		for _, s := range d.Sections {
-			if id := s.CustomID; id != "" {
-				sections[id] = s
-			}
-		}
-		b[d] = sections
-	}
-	return sections
-}
-
-// missingFragment returns the finding for an unknown fragment. meant is the heading with
-// that fragment as its {#id}, or nil.
-func missingFragment(ref *corpus.Reference, meant *parse.Section) *diag.Diagnostic {
+// missingFragment returns the finding for an unknown fragment.
+func missingFragment(ref *corpus.Reference) *diag.Diagnostic {
 	target := "this document"
 	if ref.Target != ref.From {
 		target = fmt.Sprintf("“%s”", ref.Target.Path)
 	}
-	d := diag.At(ref.From.File, fragmentSpan(ref), ref.Target.Path+"#"+ref.Anchor).InfoIf(ref.Unverifiable).
+	d := diag.At(ref.From.File, fragmentSpan(ref), ref.Target.Path+"#"+ref.Anchor).
 		Say("%s has no anchor “#%s”", target, ref.Anchor).Help("link to an existing heading")
-	if meant != nil {
-		d.Help("GitHub ignores {#id}; use the heading's generated anchor, or set “links: pages” in atelier.yaml")
-		return suggestAnchor(d, ref, meant.Anchor)
-	}
 	return d.With(relatedTitle(ref.Target, "the document")).IfShown(func(d *diag.Diagnostic) {
-		if right := cmp.Or(ref.Suggestion(), retitledAnchor(ref)); right != "" {
-			suggestAnchor(d, ref, right).NoFixIf(isOtherWord(ref.Anchor, right))
+		right := cmp.Or(ref.Suggestion(), retitledAnchor(ref))
+		if right == "" {
+			return
 		}
+		d.Related = nil
+		if at, ok := ref.Target.Anchors.Lookup(right); ok {
+			d.See(ref.Target.File, at, "the closest match")
+		}
+		d.Message += fmt.Sprintf("; did you mean “#%s”?", right)
+		d.Suggest(changeTo("#"+right), d.Span, right).NoFixIf(isOtherWord(ref.Anchor, right))
 	})
 }
-
-// suggestAnchor adds "did you mean" to a finding, and makes that anchor its only related place.
-func suggestAnchor(d *diag.Diagnostic, ref *corpus.Reference, right string) *diag.Diagnostic {
-	d.Related = nil
-	if at, ok := ref.Target.Anchors.Lookup(right); ok {
-		d.See(ref.Target.File, at, "the closest match")
-	}
-	certain := ref.CertainFragment(ref.Target, right)
-	if certain == "" {
-		d.Message += fmt.Sprintf("; did you mean the heading %s?", InQuotes(ref.Target.HeadingWithAnchor(right).Text))
-		return d.Help(copyAnchorHelp)
-	}
-	d.Message += fmt.Sprintf("; did you mean “#%s”?", certain)
-	return d.Suggest(changeTo("#"+certain), d.Span, certain)
-}
-
-const copyAnchorHelp = "copy the heading's anchor from your site, because each generator spells it differently"
 
 // retitledAnchor returns the current anchor for one such as "p2-old-title", or "".
 func retitledAnchor(ref *corpus.Reference) string {

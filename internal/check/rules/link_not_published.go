@@ -31,9 +31,8 @@ func linkNotPublished(p *check.Pass, d *corpus.Document) {
 func unpublishedTarget(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	isMarkdown := source.IsMarkdown(ref.Path)
 	gitIgnores := c.Config.GitIgnores(ref.Path)
-	brokenOnGitHub := gitIgnores && !ref.AsPage
 	d := atPath(ref).Say("“%s” isn't published on the site: %s", ref.Path, ref.UnpublishedReason).
-		InfoIf(!c.IsStrict(ref.From.Path) && !brokenOnGitHub) // most plain trees are read somewhere else
+		InfoIf(!c.IsStrict(ref.From.Path) && !gitIgnores) // most plain trees are read somewhere else
 	switch {
 	case gitIgnores:
 		return d.Help("add the file to git, or remove the link")

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"atelier/internal/base/diag"
-	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -51,14 +50,10 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	ext := path.Ext(ref.Path)
 	mayBeDocument := ref.Link == nil || ext == "" || strings.EqualFold(ext, ".md")
 	switch {
-	case ref.Link != nil && !ref.AsPage && ref.Correction == strings.TrimSuffix(ref.Path, ".html")+".md":
-		d.Help("link to the file; if people read these documents only on a site, set “links: pages” in atelier.yaml")
-	case ref.Unverifiable, ref.AsPage && !source.IsMarkdown(ref.Path):
-		d.Help("correct the path; if the target exists only on the published site, " +
-			"add it to uncheckedLinks in atelier.yaml")
-	case !ref.AsPage && strings.ContainsAny(written, "{$"):
-		d.Help("GitHub doesn't replace variables; " +
-			"correct the path, or set “links: pages” or uncheckedLinks in atelier.yaml")
+	case ref.Link != nil && ref.Correction == strings.TrimSuffix(ref.Path, ".html")+".md":
+		d.Help("link to the file, because the URL of its page doesn't work on GitHub")
+	case strings.ContainsAny(written, "{$"):
+		d.Help("GitHub doesn't replace variables; correct the path, or add it to uncheckedLinks in atelier.yaml")
 	case c.Manifest != nil && mayBeDocument && !strings.HasPrefix(ref.Path, "../"):
 		d.Help("correct the path, or list the document in the manifest as planned")
 	}
@@ -81,26 +76,11 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 		if meant == "" {
 			return
 		}
-		if right := pathTo(c, ref, meant); isCertainPath(c, ref, meant, right) {
-			d.DidYouMean(right).NoFixIf(isOtherDocument(c, ref.Path, meant))
-		} else {
-			d.Message += fmt.Sprintf("; did you mean the page of “%s”?", meant)
-		}
+		d.DidYouMean(pathTo(c, ref, meant)).NoFixIf(isOtherDocument(c, ref.Path, meant))
 		if near := c.Document(meant); near != nil {
 			d.With(relatedTitle(near, "the closest match"))
 		}
 	})
-}
-
-// isCertainPath reports whether right, the new path of a link to target, works on the generator's site. A relative
-// path to a file does. A URL does if it differs only in its last part, and follows from the name of the file.
-func isCertainPath(c *corpus.Corpus, ref *corpus.Reference, target, right string) bool {
-	d := c.Document(target)
-	if !ref.AsPage || (!path.IsAbs(right) && (d == nil || source.IsMarkdown(right))) {
-		return true
-	}
-	sameFolder := path.Dir(path.Clean(right)) == path.Dir(path.Clean(writtenPath(ref)))
-	return sameFolder && (d == nil || c.URLFormOf(d) == corpus.URLOfFile)
 }
 
 // strayHint returns the help for stray characters that turn a URL into a path, or "".
@@ -186,7 +166,7 @@ func wrongCasePath(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	if target := c.Document(ref.Correction); target != nil {
 		d.With(relatedTitle(target, "the file"))
 	}
-	// The fix isn't safe for a link with a query, or for a path that only a site generator resolves.
+	// The fix isn't safe for a link with a query.
 	plain := strings.EqualFold(d.Target, right) ||
 		strings.EqualFold(path.Join(path.Dir(d.File.Path), d.Target), ref.Correction)
 	return d.Suggest(changeTo(right), d.Span, right).SafeIf(plain)
@@ -200,50 +180,10 @@ func wrongCaseAnchor(ref *corpus.Reference) *diag.Diagnostic {
 	if at, ok := ref.Target.Anchors.Lookup(ref.Correction); ok {
 		d.See(ref.Target.File, at, "the heading")
 	}
-	if ref.CertainFragment(ref.Target, ref.Correction) != ref.Correction {
-		return d.Say("“#%s” matches a heading of “%s” only if you ignore capitalization", ref.Anchor, ref.Target.Path).
-			Help(copyAnchorHelp)
-	}
 	if !strings.ContainsAny(ref.Correction, " ()<>\\") {
 		d.Correct(changeTo("#"+ref.Correction), d.Span, ref.Correction)
 	}
 	return d
-}
-
-// linkPageAddress reports the first of all links that name a published page instead of a file.
-func linkPageAddress(p *check.Pass) {
-	var links []*corpus.Reference
-	documents := map[*corpus.Document]bool{}
-	for _, d := range p.Documents() {
-		cited(d.Namespace(), d, func(ref *corpus.Reference) {
-			if ref.Page {
-				links = append(links, ref)
-				documents[d] = true
-			}
-		})
-	}
-	if len(links) == 0 {
-		return
-	}
-	first := links[0]
-	message := fmt.Sprintf("“%s” is the URL of “%s” on the site, so it doesn't work in the repository",
-		writtenPath(first), first.Target.Path)
-	if len(links) > 1 {
-		message += fmt.Sprintf("; this applies to %d links in %s",
-			len(links), plaintext.Count(len(documents), "document"))
-	}
-	found := diag.At(first.From.File, PathSpan(first), "pages")
-	for _, link := range links {
-		found.Covers(link.From.File, PathSpan(link), link.Path)
-	}
-	p.Report(found.Say("%s", message).
-		Help("if people also read the files in the repository, link to “%s”", fileOf(first)).
-		With(relatedTitle(first.Target, "the document")))
-}
-
-// fileOf returns the relative path of the file behind a link to a published page.
-func fileOf(ref *corpus.Reference) string {
-	return linkPath(ref, ref.Path)
 }
 
 // cited calls report for every link and every path in a code span, except for the paths
@@ -254,15 +194,14 @@ func cited(c *corpus.Corpus, d *corpus.Document, report func(*corpus.Reference))
 			report(ref)
 		}
 	}
-	for _, ref := range d.OtherReferences {
+	for _, ref := range d.BareURLs {
 		if !ref.Generated {
 			report(ref)
 		}
 	}
 }
 
-// atPath starts a finding at the path of a reference. It is an info if the link may work
-// on a site that another tool builds.
+// atPath starts a finding at the path of a reference. It is an info if the link may work.
 func atPath(ref *corpus.Reference) *diag.Diagnostic {
 	return diag.At(ref.From.File, PathSpan(ref), writtenPath(ref)).InfoIf(ref.Unverifiable)
 }
@@ -343,9 +282,6 @@ func pathTo(c *corpus.Corpus, ref *corpus.Reference, target string) string {
 		return target
 	}
 	written, _, _ := strings.Cut(writtenPath(ref), "?")
-	if ext := path.Ext(written); ref.AsPage && source.IsMarkdown(target) && (ext == "" || ext == ".html") {
-		target = source.TrimMarkdownExt(target) + ext
-	}
 	if strings.HasSuffix(written, "/") && path.Ext(target) == "" {
 		target += "/"
 	}

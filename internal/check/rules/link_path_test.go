@@ -109,10 +109,6 @@ func TestLinkRelatedLocations(t *testing.T) {
 			"link to an existing heading", "domains/older/patterns.md#what-violate-the-patterns",
 			"domains/older/patterns.md:10:4 the closest match",
 		}},
-		{"link/missing-anchor", "an attribute", []edit{{decisions, topOf, topOf + "\n## A Part {#part}\n\nSee [a](#part).\n"}}, []string{
-			"GitHub ignores {#id}; use the heading's generated anchor, or set “links: pages” in atelier.yaml", "review/decisions.md#part",
-			"review/decisions.md:3:4 the closest match",
-		}},
 		{"link/missing-anchor", "the pattern with that number", []edit{{decisions, topOf, topOf + "\nSee `domains/older/patterns` Pattern 1 (Something Else).\n"}}, []string{
 			"use the title from the heading, or leave the title out", "domains/older/patterns Pattern 1 (Something Else)",
 			"domains/older/patterns.md:6:15 the pattern with that number",

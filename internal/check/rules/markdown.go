@@ -123,7 +123,7 @@ func malformedAliases(p *check.Pass, d *corpus.Document) {
 	for _, alias := range AliasesOf(d) {
 		if _, ok := parse.AliasPage(alias.Text); !ok {
 			p.Report(diag.At(d.File, alias.Span, alias.Text).Say("the alias “%s” isn't a valid page path", alias.Text).
-				InfoIf(!p.Corpus.IsStrict(d.Path)). // other site generators have their own rules for aliases
+				InfoIf(!p.Corpus.IsStrict(d.Path)). // other tools also use this key
 				Help("use the document's old path, such as domains/old/name.md, or remove the alias"))
 		}
 	}
@@ -218,12 +218,6 @@ func markdownRawHTML(p *check.Pass, d *corpus.Document) {
 		}
 		report(rawHTML(d.File, tag))
 	}
-	for _, name := range d.Components[:min(len(d.Components), maxPlaces)] {
-		found := diag.At(d.File, name, d.File.Slice(name)).
-			InfoIf(true).
-			Help("if readers need their text or links, use Markdown")
-		p.Report(found.Say("the attributes of <%s> aren't checked or shown on the site", found.Target))
-	}
 	for _, b := range d.TextAfterComments {
 		if !inGenerated(d, b.Text.Start) {
 			report(textAfterComment(d, b))
@@ -242,7 +236,7 @@ func rawHTML(file *source.File, tag *parse.RawHTML) *diag.Diagnostic {
 		return found.Say("%s looks like an HTML tag, so GitHub hides it", InQuotes(text)).
 			Help("put it in backticks, or escape the bracket as “\\<”").Suggest("escape it", point(tag.Span.Start), `\`)
 	}
-	found.Severity = diag.Info // another site generator may show it
+	found.Severity = diag.Info // it may be meant for another tool
 	return found.Say("%s is removed from the published page", InQuotes(text)).
 		Help("%s", cmp.Or(removedTagHints[tag.Tag], "use Markdown instead, or remove it"))
 }

@@ -60,9 +60,6 @@ func (r *tableReader) read(t *parse.Table) {
 	r.end = t.Span.End
 	r.apart = false
 	r.problem = nil
-	if strings.Contains(r.file.Slice(t.Span), "{%") {
-		return // Jekyll generates the rows
-	}
 	rows := []source.Span{t.Head}
 	for _, row := range t.Rows {
 		rows = append(rows, row.Text)
@@ -286,9 +283,6 @@ func resizedDelimiter(row string, cells int) string {
 
 // noDelimiter finds two rows of the same width without a table.
 func (r *tableReader) noDelimiter(lines []source.Span) *diag.Diagnostic {
-	if len(lines) > 0 && strings.HasPrefix(r.file.Slice(lines[0]), "+-") {
-		return nil // a Pandoc grid table
-	}
 	for i := 1; i < len(lines); i++ {
 		cells := len(parse.SplitRow(r.file.Slice(lines[i])))
 		if r.isRow(lines[i-1], 2) && r.isRow(lines[i], 2) && r.fits(lines[i-1:i], cells) {

@@ -80,9 +80,6 @@ func takenAnchors(p *check.Pass, d *corpus.Document) {
 		heading := def.Section
 		for _, id := range []string{strings.ToLower(def.ID), parse.Slug(heading.Text)} {
 			at, taken := d.Anchors.Lookup(id)
-			if other, isCustom := d.Anchors.Custom(id); isCustom && !taken {
-				at, taken = d.Anchors.Lookup(other)
-			}
 			// An anchor is the heading's own if no text is between them.
 			isOwn := at.Start <= heading.Span.End && firstBlockAt(d, at.End) >= firstBlockAt(d, heading.Span.Start)
 			if taken && !isOwn && !headings[at] {
@@ -120,8 +117,7 @@ func markdownDuplicateHeading(p *check.Pass) {
 // A headingKey returns the same key for equal headings, or "" to skip a heading.
 type headingKey func(*parse.Section) string
 
-// slugOf includes the {#id}, because headings with different ids have different anchors.
-func slugOf(s *parse.Section) string { return parse.Slug(strings.TrimSpace(s.Text + " " + s.CustomID)) }
+func slugOf(s *parse.Section) string { return parse.Slug(s.Text) }
 
 // numberOf returns the number and level of a heading such as "## 4. Title".
 func numberOf(s *parse.Section) string {

@@ -3,7 +3,6 @@ package changes
 import (
 	"cmp"
 	"encoding/json"
-	"io/fs"
 	"maps"
 	"path"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"atelier/internal/base/diag"
 	"atelier/internal/base/lockfile"
 	"atelier/internal/base/plaintext"
-	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/check/rules"
@@ -37,8 +35,6 @@ type revision struct {
 	scopedDocuments map[string][]string
 	// lock is nil unless both revisions import the same domains from the same commit.
 	lock *lockfile.Lock
-	// ignoredLinks are links to missing files that git ignores only since the change.
-	ignoredLinks []*corpus.Reference
 	// dated are the paths of the documents in domains that both manifests list, and that have a Since in the base.
 	dated []string
 }
@@ -50,7 +46,6 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	base = &revision{corpus: before, baseline: p.Base.Baseline, current: after}
 	current = &revision{corpus: after, baseline: p.Baseline, current: after}
 	current.oldPaths = RenamedPaths(before, after)
-	current.ignoredLinks = newlyIgnoredLinks(p)
 	base.files = followDocuments(before, after)
 	current.files = base.files
 	for _, old := range before.Documents {
@@ -105,8 +100,6 @@ func describeChecks(r *revision) description {
 	d := description{
 		"baseline":           r.baselineEntries(),
 		"unchecked files":    r.uncheckedFiles(),
-		"unchecked links":    r.uncheckedLinks(),
-		"site generators":    r.siteGenerators(),
 		"manifest phases":    r.manifestPhases(),
 		"acknowledged links": r.acknowledgedLinks(),
 		"import source":      r.importSource(),
@@ -254,47 +247,6 @@ func stem(name string) string {
 		name = strings.TrimSuffix(name, extension)
 	}
 	return path.Base(name)
-}
-
-func (r *revision) uncheckedLinks() *watchedList {
-	list := &watchedList{added: "makes git ignore %s, so this link to a missing file isn't checked"}
-	for _, ref := range r.ignoredLinks {
-		list.add(ref.Path, ref.Path, diag.At(ref.From.File, ref.Span, ""))
-	}
-	return list
-}
-
-// newlyIgnoredLinks returns the links to missing files that a new pattern of git ignores. If such a link is
-// resolved as a page, it isn't an error, because a build may create its target.
-func newlyIgnoredLinks(p *check.Pass) []*corpus.Reference {
-	var links []*corpus.Reference
-	for ref := range p.Corpus.Local().References() {
-		if !ref.AsPage || ref.Target != nil || source.IsMarkdown(ref.Path) || !fs.ValidPath(ref.Path) {
-			continue
-		}
-		if exists, _, _ := p.Corpus.Find(ref.Path); !exists {
-			links = append(links, ref)
-		}
-	}
-	if len(links) == 0 || p.Base.NewlyIgnored == nil {
-		return nil
-	}
-	ignored := p.Base.NewlyIgnored(xslices.Map(links, func(ref *corpus.Reference) string { return ref.Path }))
-	return xslices.Filter(links, func(ref *corpus.Reference) bool { return ignored[ref.Path] })
-}
-
-// siteGenerators lists the generators whose configuration makes atelier resolve links as pages.
-func (r *revision) siteGenerators() *watchedList {
-	list := &watchedList{added: "resolves the links in %s, so they no longer have to work on GitHub"}
-	listed := map[*corpus.Generator]bool{}
-	for name := range r.files {
-		g := r.corpus.LinkGenerator(name)
-		if g != nil && g.File != "" && !listed[g] {
-			listed[g] = true
-			list.add(g.Content, rules.InQuotes(g.Content)+" as pages of "+g.Name, rules.AtFile(r.corpus, g.File))
-		}
-	}
-	return list
 }
 
 // manifestPhases lists the Since of each document, which decides which links are back-links.

@@ -54,7 +54,7 @@ func changeWeakenedCheck(p *check.Pass) {
 }
 
 // differences returns a finding for each added or removed item of a list that matters. One of the lists may be
-// nil. A replaced single value is one finding: from "links: files" to "links: pages", only the latter is named.
+// nil. A replaced single value is one finding: from "matrix: a" to "matrix: b", only the latter is named.
 func differences(before, after *watchedList) []*diag.Diagnostic {
 	list := cmp.Or(after, before)
 	before = cmp.Or(before, &watchedList{})

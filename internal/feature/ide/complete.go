@@ -44,13 +44,9 @@ func Complete(c *corpus.Corpus, d *corpus.Document, offset int) ([]Completion, s
 	switch link, code := openLink.FindStringSubmatch(line), openCode.FindStringSubmatch(line); {
 	case link != nil && !x.inCode:
 		x.typed = link[1]
-		x.generator = c.LinkGenerator(d.Path)
-		isSiteURL := x.generator != nil && strings.HasPrefix(x.typed, "/")
-		switch {
-		case isSiteURL: // its start is unknown
-		case openImage.MatchString(line):
+		if openImage.MatchString(line) {
 			x.addOtherFiles(imageName.MatchString)
-		default:
+		} else {
 			x.addPaths(x.linkTo)
 			x.addOtherFiles(func(string) bool { return true })
 		}
@@ -75,9 +71,7 @@ type completer struct {
 	// line and typed are the line and the word before the cursor.
 	line, typed string
 	inCode      bool
-	// generator publishes the link that is being typed, or is nil.
-	generator *corpus.Generator
-	found     []Completion
+	found       []Completion
 }
 
 // add offers a completion if key starts with the typed word. Case matters, so that ordinary
@@ -146,9 +140,7 @@ func (x *completer) addPaths(spell func(string) string) {
 			}
 		case file == name, file == source.TrimMarkdownExt(name), file == "" && isSelf:
 			for _, h := range d.Sections {
-				if anchor := x.corpus.CertainAnchor(x.generator, d.Document, h); anchor != "" {
-					x.add(file+"#"+anchor, Completion{file + "#" + anchor, h.Title, Heading})
-				}
+				x.add(file+"#"+h.Anchor, Completion{file + "#" + h.Anchor, h.Title, Heading})
 			}
 		}
 	}

@@ -89,7 +89,7 @@ func anchorSymbol(c *corpus.Corpus, d *corpus.Document, anchor string) *Symbol {
 	}
 	span, exists := d.Anchors.Lookup(anchor)
 	for _, h := range d.Sections {
-		if h.Anchor == anchor || h.CustomID == anchor || (exists && h.Span.Encloses(span)) {
+		if h.Anchor == anchor || (exists && h.Span.Encloses(span)) {
 			return headingSymbol(c, d, h)
 		}
 	}

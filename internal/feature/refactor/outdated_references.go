@@ -123,11 +123,7 @@ func successorEdits(
 	target := pathPair{former.Path, now.Path}.apply(path.Clean)
 	edits := pathEdits(ref, relocation{document: pathPair{file.Path, file.Path}, target: target})
 	if _, fragment := destinationSpans(ref); fragment.Len() > 0 && now.Anchor != former.Anchor {
-		anchor := ref.CertainFragment(c.Document(now.Path), now.Anchor)
-		if anchor == "" && now.Anchor != "" {
-			return nil
-		}
-		edits = append(edits, edit(file, fragment, anchor))
+		edits = append(edits, edit(file, fragment, now.Anchor))
 	}
 	return edits
 }
@@ -191,7 +187,7 @@ func (p *Plan) followAnnotation(ref *corpus.Reference) []diag.Edit {
 		return nil
 	}
 	now, err := findSection(d, old.Title)
-	if _, fragment := destinationSpans(ref); err == nil && fragment.Len() > 0 && !ref.AsPage {
+	if _, fragment := destinationSpans(ref); err == nil && fragment.Len() > 0 {
 		return []diag.Edit{edit(ref.From.File, fragment, now.Anchor)}
 	}
 	return nil

@@ -83,13 +83,9 @@ type Plan struct {
 	resized    []string                                // documents that gain or lose a principle
 	rows       []corpus.FormerName                     // for the table of former names
 
-	changed        map[corpus.Name]heading   // the headings that get another text or anchor, by their old anchor
-	transliterated map[*corpus.Document]bool // whether one of these headings matches [transliterable]
-
-	// These say what to search for afterward. Anchors are keyed by [anchorLetters].
-	oldTexts   []string
-	oldAnchors map[string]bool
-	oldPaths   []pathPair
+	// These say what to search for afterward.
+	oldTexts []string
+	oldPaths []pathPair
 
 	edits     map[string][]diag.Edit
 	deletions map[string][]source.Span
@@ -104,21 +100,18 @@ func NewPlan(c *corpus.Corpus, files fs.FS, plain []corpus.PlainPath, operations
 		return nil, err
 	}
 	p := &Plan{
-		Result:         Result{Moves: map[string]string{}},
-		corpus:         c,
-		files:          files,
-		titles:         map[*parse.Section]string{},
-		headings:       map[*parse.Section]string{},
-		successors:     map[*corpus.Principle]*corpus.Principle{},
-		folders:        map[string]string{},
-		ids:            map[string]string{},
-		anchors:        map[corpus.Name]string{},
-		added:          map[corpus.Name]string{},
-		changed:        map[corpus.Name]heading{},
-		transliterated: map[*corpus.Document]bool{},
-		oldAnchors:     map[string]bool{},
-		edits:          map[string][]diag.Edit{},
-		deletions:      map[string][]source.Span{},
+		Result:     Result{Moves: map[string]string{}},
+		corpus:     c,
+		files:      files,
+		titles:     map[*parse.Section]string{},
+		headings:   map[*parse.Section]string{},
+		successors: map[*corpus.Principle]*corpus.Principle{},
+		folders:    map[string]string{},
+		ids:        map[string]string{},
+		anchors:    map[corpus.Name]string{},
+		added:      map[corpus.Name]string{},
+		edits:      map[string][]diag.Edit{},
+		deletions:  map[string][]source.Span{},
 	}
 	for _, operation := range operations {
 		if err := operation(p); err != nil {

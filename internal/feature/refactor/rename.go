@@ -161,13 +161,10 @@ func (p *Plan) retitle(d *corpus.Document, def *parse.Definition, title string) 
 	return requireUniqueNumber(d, def)
 }
 
-// headingAt returns the heading that has an anchor, a custom id, or a short anchor such as "p4", or nil.
+// headingAt returns the heading that has an anchor or a short anchor such as "p4", or nil.
 func headingAt(d *corpus.Document, anchor string) *parse.Section {
 	if d == nil || anchor == "" {
 		return nil
-	}
-	if id, found := d.Anchors.Custom(anchor); found {
-		anchor = id
 	}
 	if h := d.HeadingWithAnchor(anchor); h != nil {
 		return h

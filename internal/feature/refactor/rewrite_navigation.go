@@ -9,38 +9,27 @@ import (
 	"atelier/site/nav"
 )
 
-// plainTarget matches the paths that need no escapes in YAML or JavaScript, with or without quotes.
+// plainTarget matches the paths that need no escapes in YAML, with or without quotes.
 var plainTarget = regexp.MustCompile(`^[\pL\pN_.][\pL\pN_./ ()*+#-]*$`)
 
-// rewriteNavigation updates the navigation entries that name moved paths. If it can't rewrite an entry, the check
-// reports it. The entries of SUMMARY.md are ordinary references.
+// rewriteNavigation updates the entries of site.nav that name moved paths. If it can't rewrite an entry, the check
+// reports it.
 func (p *Plan) rewriteNavigation() {
-	if len(p.Moves) == 0 {
+	file, _ := p.corpus.Config.Location("site.nav")
+	if file.Path != config.FileName {
 		return
 	}
-	for _, l := range nav.Lists(p.corpus) {
-		isElsewhere := l.Format == nav.Setting && l.File.Path != config.FileName
-		if l.Format != nav.Summary && !isElsewhere {
-			p.rewriteNavList(l)
-		}
-	}
-}
-
-func (p *Plan) rewriteNavList(l *nav.List) {
-	file := l.File
-	earlier := p.edits[l.File.Path]
+	earlier := p.edits[file.Path]
 	if len(earlier) > 0 {
 		file = earlier[0].File
 	}
-	for _, e := range l.Links() {
-		old := l.Path(e)
-		if old == "" || file.Slice(e.Span) != e.Target {
+	for _, e := range config.NavLinks(p.corpus.Config.Site.Nav) {
+		old := nav.Path(e)
+		if old == "" || p.newPath(old) == old || file.Slice(e.Span) != e.Target {
 			continue
 		}
-		now := relativePath(p.newPath(l.Folder), p.newPath(old))
 		isEdited := slices.ContainsFunc(earlier, func(edit diag.Edit) bool { return e.Span.Contains(edit.Span.Start) })
-		target := l.Retarget(p.corpus, e, now)
-		if now != relativePath(l.Folder, old) && !isEdited && plainTarget.MatchString(target) {
+		if target := nav.Retarget(e, p.newPath(old)); !isEdited && plainTarget.MatchString(target) {
 			p.replace(file, e.Span, target)
 		}
 	}

@@ -28,15 +28,14 @@ func (p *Plan) relocate(document, target string) relocation {
 	return relocation{document: pathPair{document, p.newPath(document)}, target: pathPair{target, p.newPath(target)}}
 }
 
-// spellings returns the ways to name the target: as a file, as a page, by its folder, and as mdBook's index.md.
+// spellings returns the ways to name the target: with and without its extension, and by its folder.
 func (r relocation) spellings() []pathPair {
 	page := r.target.apply(source.TrimMarkdownExt)
 	folder := r.target.apply(path.Dir)
 	if path.Base(r.target.old) != path.Base(r.target.new) {
 		folder.new = r.target.new // the file no longer represents its folder
 	}
-	index := r.target.apply(func(name string) string { return strings.Replace(name, "README.md", "index.md", 1) })
-	return []pathPair{r.target, page, {page.old + ".html", page.new + ".html"}, folder, index}
+	return []pathPair{r.target, page, folder}
 }
 
 // respell returns the path to the new target, in the style of the written path. If it doesn't
@@ -60,25 +59,21 @@ func (r relocation) respell(written string) string {
 	return written
 }
 
-// fromDocument respells a path that starts at the document's folder or page, or returns "".
+// fromDocument respells a path that starts at the document's folder, or returns "".
 func (r relocation) fromDocument(written string, target pathPair) string {
-	if path.IsAbs(written) || (!r.isLink && !strings.HasPrefix(written, ".")) {
+	base := r.document.apply(path.Dir)
+	startsAtRoot := path.IsAbs(written) || (!r.isLink && !strings.HasPrefix(written, "."))
+	if startsAtRoot || path.Join(base.old, written) != target.old {
 		return ""
 	}
-	for _, base := range []pathPair{r.document.apply(path.Dir), r.document.apply(source.TrimMarkdownExt)} {
-		if path.Join(base.old, written) != target.old {
-			continue
-		}
-		if path.Join(base.new, written) == target.new {
-			return written
-		}
-		now := relativePath(base.new, target.new)
-		if needsDot := strings.HasPrefix(written, "./") || !r.isLink; needsDot && !strings.HasPrefix(now, "../") {
-			return "./" + now
-		}
-		return now
+	if path.Join(base.new, written) == target.new {
+		return written
 	}
-	return ""
+	now := relativePath(base.new, target.new)
+	if needsDot := strings.HasPrefix(written, "./") || !r.isLink; needsDot && !strings.HasPrefix(now, "../") {
+		return "./" + now
+	}
+	return now
 }
 
 // fromFolder respells a path that starts at the root, or at a folder above or below it, or returns "".

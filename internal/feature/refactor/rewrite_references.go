@@ -17,7 +17,7 @@ import (
 
 // writtenReferences returns the references of a document that aren't generated.
 func writtenReferences(d *corpus.Document) []*corpus.Reference {
-	all := slices.Concat(d.References, d.OtherReferences)
+	all := slices.Concat(d.References, d.BareURLs)
 	return xslices.Filter(all, func(ref *corpus.Reference) bool { return !ref.Generated })
 }
 
@@ -258,7 +258,7 @@ func (p *Plan) rewriteLinkText(b *parse.Block, text parse.Inline, ref *corpus.Re
 	}
 }
 
-// findNewAnchors parses the edited documents, and records the headings whose text or anchor differs.
+// findNewAnchors parses the edited documents, and records the headings whose anchor differs.
 func (p *Plan) findNewAnchors() {
 	for _, d := range p.corpus.Documents {
 		if p.edits[d.Path] == nil {
@@ -275,14 +275,9 @@ func (p *Plan) findNewAnchors() {
 			if now == nil || p.isDeleted(d.File, h.Span.Start) {
 				continue
 			}
-			name := anchorName(d.Path, h.Anchor)
 			if now.Anchor != h.Anchor {
-				p.anchors[name] = now.Anchor
-			}
-			if now.Anchor != h.Anchor || now.Text != h.Text {
-				p.changed[name] = heading{edited, now}
-				p.transliterated[d] = p.transliterated[d] || transliterable.MatchString(h.Text)
-				p.oldAnchors[anchorLetters(h.Anchor)] = true
+				p.anchors[anchorName(d.Path, h.Anchor)] = now.Anchor
+				p.oldTexts = append(p.oldTexts, "#"+h.Anchor)
 			}
 		}
 	}
@@ -304,23 +299,11 @@ func (p *Plan) newLocation(ref *corpus.Reference) corpus.Name {
 func (p *Plan) rewriteFragments(d *corpus.Document) {
 	for _, ref := range append(writtenReferences(d), unusedDefinitions(d)...) {
 		anchor := p.newLocation(ref).Anchor
-		if anchor == ref.Anchor || !hasDestination(ref) || p.usesCustomID(ref) || p.uncertainHeading(ref) != nil {
+		if anchor == ref.Anchor || !hasDestination(ref) {
 			continue
 		}
 		if _, fragment := destinationSpans(ref); fragment.Len() > 0 {
 			p.replace(d.File, fragment, anchor)
 		}
 	}
-}
-
-// usesCustomID reports whether a reference names its heading by an id such as {#limits}, which a rename keeps.
-func (p *Plan) usesCustomID(ref *corpus.Reference) bool {
-	h := headingAt(ref.Target, ref.Anchor)
-	if h == nil || h.CustomID == "" {
-		return false
-	}
-	if ref.Link != nil {
-		return strings.HasSuffix(ref.Link.Destination, "#"+h.CustomID)
-	}
-	return ref.Mention.Fragment() == h.CustomID
 }

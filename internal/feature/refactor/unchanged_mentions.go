@@ -32,11 +32,10 @@ func (p *Plan) searchFor(old, replacement string) {
 }
 
 // FindSkipped takes the final corpus and its files, and lists the places that a person should read:
-//   - links that may break on another generator's site
 //   - lines of the repository's files that still have an old name
 //   - prose that names a merged principle twice
 func (p *Plan) FindSkipped(after *corpus.Corpus, files fs.FS) []Place {
-	places := slices.Concat(p.uncertainLinks(after), p.repeatedSuccessors(after), p.narrowedRanges(after),
+	places := slices.Concat(p.repeatedSuccessors(after), p.narrowedRanges(after),
 		p.strandedPaths(after, files), p.oldNames(after, files))
 	slices.SortStableFunc(places, func(a, b Place) int { return cmp.Or(cmp.Compare(a.Path, b.Path), a.Line-b.Line) })
 	return slices.CompactFunc(places, func(a, b Place) bool { return a.Path == b.Path && a.Line == b.Line })
@@ -44,7 +43,7 @@ func (p *Plan) FindSkipped(after *corpus.Corpus, files fs.FS) []Place {
 
 // oldNames lists the lines and symbolic links that still have an old name, also in hidden folders.
 func (p *Plan) oldNames(after *corpus.Corpus, files fs.FS) (places []Place) {
-	if len(p.oldTexts)+len(p.oldAnchors)+len(p.oldPaths) == 0 {
+	if len(p.oldTexts)+len(p.oldPaths) == 0 {
 		return nil
 	}
 	paths := xslices.Map(p.oldPaths, func(moved pathPair) *pathSearch { return p.newPathSearch(after, moved) })
@@ -99,12 +98,12 @@ func (p *Plan) brokenSymlink(files fs.FS, name string, entry fs.DirEntry) (targe
 func (p *Plan) oldTextsIn(after *corpus.Corpus, file *source.File, paths []*pathSearch) (places []Place) {
 	text, offsetInFile := unwrap(file)
 	d := after.Document(file.Path)
-	offsets := p.oldAnchorsIn(file)
+	var offsets []int
 	for _, old := range p.oldTexts {
 		offsets = append(offsets, xslices.Map(wordOffsets(text, old), offsetInFile)...)
 	}
 	for _, search := range paths {
-		offsets = append(offsets, search.offsetsIn(file, d)...)
+		offsets = append(offsets, search.offsetsIn(file)...)
 	}
 	for _, at := range offsets {
 		if d == nil || !isMaintained(d, at) {

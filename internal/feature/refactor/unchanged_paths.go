@@ -17,16 +17,16 @@ import (
 // A pathSearch finds the text that still names one moved file or folder.
 type pathSearch struct {
 	pathPair
-	// oldNames and newNames are its paths from the root and on a generator's site.
+	// oldNames and newNames are its paths from the root, with and without the extension and escapes.
 	oldNames, newNames []string
-	isFolder, isOnSite bool
+	isFolder           bool
 	// nameSuffices means that the file name alone is outdated: it changes, and no other document has it.
 	nameSuffices bool
 }
 
 func (p *Plan) newPathSearch(after *corpus.Corpus, moved pathPair) *pathSearch {
-	names := func(c *corpus.Corpus, name string) []string {
-		all := append(c.SitePaths(name), name, source.TrimMarkdownExt(name))
+	names := func(name string) []string {
+		all := []string{name, source.TrimMarkdownExt(name)}
 		for _, name := range all {
 			all = append(all, (&url.URL{Path: name}).EscapedPath())
 		}
@@ -36,27 +36,20 @@ func (p *Plan) newPathSearch(after *corpus.Corpus, moved pathPair) *pathSearch {
 	hasName := func(d *corpus.Document) bool { return path.Base(d.Path) == path.Base(moved.old) }
 	return &pathSearch{
 		pathPair:     moved,
-		oldNames:     names(p.corpus, moved.old),
-		newNames:     names(after, moved.new),
+		oldNames:     names(moved.old),
+		newNames:     names(moved.new),
 		isFolder:     p.folders[moved.old] != "",
-		isOnSite:     p.corpus.LinkGenerator(moved.old) != nil,
 		nameSuffices: !slices.ContainsFunc(after.Documents, hasName),
 	}
 }
 
-var (
-	// pageEnd matches what can follow the name of a file or page. It doesn't match in "a/b.png" and "a.png".
-	pageEnd = regexp.MustCompile(`^(?:\.html|/|/index\.html)?\.?(?:$|[^\pL\pN_./-])`)
-	// valueStart and valueEnd match around a whole key or value in a configuration.
-	valueStart = regexp.MustCompile(`(?:^\s*|[:=-] +|["'])$`)
-	valueEnd   = regexp.MustCompile(`^(?:["':#]| *(?:\n|$))`)
-)
+// pageEnd matches what can follow the name of a file or page. It doesn't match in "a/b.png" and "a.png".
+var pageEnd = regexp.MustCompile(`^(?:\.html|/|/index\.html)?\.?(?:$|[^\pL\pN_./-])`)
 
-// offsetsIn returns the places that name the old path. d is the file's document, or nil.
+// offsetsIn returns the places that name the old path.
 //
-// For example, docs/guide/a.md is named by "./a.md" next to it, "/guide/a/", and "guide/a", but not by "api/a.md".
-// The word "a" counts only as a value in a configuration, such as the menu of a site.
-func (s *pathSearch) offsetsIn(file *source.File, d *corpus.Document) (offsets []int) {
+// For example, guide/a.md is named by "./a.md" next to it, "/guide/a/", and "guide/a", but not by "api/a.md" or "a".
+func (s *pathSearch) offsetsIn(file *source.File) (offsets []int) {
 	const context = 500 // bytes
 	for _, old := range s.oldNames {
 		name := path.Base(old)
@@ -71,8 +64,7 @@ func (s *pathSearch) offsetsIn(file *source.File, d *corpus.Document) (offsets [
 			written := pathAtEnd(before+name, old)
 			isWord := written == name && path.Ext(name) == "" && !strings.HasPrefix(after, "/") &&
 				!strings.HasPrefix(after, ".html")
-			isValue := s.isOnSite && !inProse(d, at) && valueStart.MatchString(before) && valueEnd.MatchString(after)
-			if (!isWord || isValue) && s.isOutdated(path.Dir(file.Path), written, old, isWord) {
+			if !isWord && s.isOutdated(path.Dir(file.Path), written, old) {
 				offsets = append(offsets, at)
 			}
 		}
@@ -93,7 +85,7 @@ func pathAtEnd(text, known string) string {
 }
 
 // isOutdated reports whether a path, written in a folder, fits one old name better than any new name.
-func (s *pathSearch) isOutdated(folder, written, old string, isValue bool) bool {
+func (s *pathSearch) isOutdated(folder, written, old string) bool {
 	relative := path.Join(folder, written)
 	switch {
 	case relative == s.old:
@@ -110,17 +102,11 @@ func (s *pathSearch) isOutdated(folder, written, old string, isValue bool) bool 
 	switch {
 	case strings.HasSuffix(written, old):
 		fit = len(old)
-	case strings.HasSuffix(old, written) && (!isNameOnly || isValue || s.nameSuffices):
+	case strings.HasSuffix(old, written) && (!isNameOnly || s.nameSuffices):
 		fit = len(written)
 	}
 	fitsAsWell := func(name string) bool { return len("/"+name) >= fit && strings.HasSuffix(written, "/"+name) }
 	return fit > 0 && !slices.ContainsFunc(s.newNames, fitsAsWell)
-}
-
-// inProse reports whether an offset is in a document, and outside of its front matter and code blocks.
-func inProse(d *corpus.Document, at int) bool {
-	inFence := func(f *parse.Fence) bool { return f.Span.Contains(at) }
-	return d != nil && at >= d.Front.Span.End && !slices.ContainsFunc(d.Fences, inFence)
 }
 
 var pathInText = regexp.MustCompile(`[\pL\pN_.%@/+-]*[./][\pL\pN_.%@/+-]*[\pL\pN_/]`)
@@ -166,7 +152,7 @@ func withoutReferences(file *source.File, d *corpus.Document) []byte {
 		return text
 	}
 	blank := func(span source.Span) { copy(text[span.Start:], strings.Repeat(" ", span.Len())) }
-	for _, ref := range slices.Concat(d.References, d.OtherReferences, unusedDefinitions(d)) {
+	for _, ref := range slices.Concat(d.References, d.BareURLs, unusedDefinitions(d)) {
 		switch {
 		case ref.Link == nil && hasTarget(ref):
 			blank(ref.Span)

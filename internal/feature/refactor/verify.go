@@ -105,7 +105,7 @@ func (p *Plan) brokenReferences(old, now *corpus.Document) (broken []Place) {
 	}
 	_, offsets := p.preview(old.File)
 	for _, ref := range writtenReferences(old) {
-		if !hasTarget(ref) || p.isReplaced(ref) || p.uncertainHeading(ref) != nil {
+		if !hasTarget(ref) || p.isReplaced(ref) {
 			continue
 		}
 		want := p.intendedTarget(ref)

@@ -104,7 +104,6 @@ var hostile = []string{
 	`+ plus`,
 	`=1+1`,
 	`[^1] footnote`,
-	`:::note`,
 	`*`,
 	`No wait (\<b>and\</b> @me, #7; [x] done)`,
 	`Wait without a bound (it \[hangs](x))`,

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -11,7 +10,6 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/xslices"
-	"atelier/internal/corpus"
 	"atelier/internal/workspace"
 )
 
@@ -44,15 +42,7 @@ func (o *configOptions) run(ctx context.Context, _ []string) error {
 	if err != nil {
 		return err
 	}
-	files, err := w.FS()
-	if err != nil {
-		return err
-	}
-	generators, err := corpus.FindGenerators(files, cfg)
-	if err != nil {
-		return err
-	}
-	values := withLinkDefaults(cfg, generators)
+	values := cfg.Values()
 	width := 0
 	if o.format == "json" {
 		return o.printJSON(settingsJSON(values))
@@ -77,24 +67,4 @@ func settingsJSON(values []config.Value) any {
 		Schema   int       `json:"schema"`
 		Settings []setting `json:"settings"`
 	}{1, xslices.Map(values, func(v config.Value) setting { return setting{v.Key, v.Text, v.Origin} })}
-}
-
-// withLinkDefaults returns the settings. If links isn't set, it has a row for each generator's folder.
-func withLinkDefaults(cfg *config.Config, generators []*corpus.Generator) []config.Value {
-	values := cfg.Values()
-	if cfg.Links != "" {
-		return values
-	}
-	at := slices.IndexFunc(values, func(v config.Value) bool { return v.Key == "links" })
-	values[at].Origin = "default: no site generator found"
-	if len(generators) > 0 {
-		values[at].Origin = "default for all other documents"
-	}
-	return slices.Insert(values, at, xslices.Map(generators, func(g *corpus.Generator) config.Value {
-		return config.Value{
-			Key:    "links",
-			Text:   fmt.Sprintf("pages in %q", g.Content),
-			Origin: fmt.Sprintf("%q configures %s", g.File, g.Name),
-		}
-	})...)
 }

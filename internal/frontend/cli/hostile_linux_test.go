@@ -190,8 +190,6 @@ func hostileInputs() map[string]func(size int) map[string]string {
 	page("fences", "", "```\n```\n")
 	numbered("footnotes", "", "a[^%d]\n\n[^%d]: b\n\n")
 	page("tabs", "", "=== \"a\"\n    b\n")
-	page("lines in nested admonitions", strings.Repeat(":::note\n", 90), "\n")
-	page("attribute lists", "## a", "{#a ")
 	page("emoji codes", "", ":x: ")
 	page("a footnote again", "[^1]: x\n\n", "[^1] ")
 	numbered("footnotes without a reference", "", "[^%d]: b\n\n")

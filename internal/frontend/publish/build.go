@@ -83,7 +83,7 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 		hint := "to see the errors, run atelier check" + s.Workspace().RootFlag()
 		result.Notes = append(result.Notes, report.Summary(findings)+"; "+hint)
 	}
-	result.Notes = append(result.Notes, generatorNotes(s.Corpus().Published())...)
+	result.Notes = append(result.Notes, leftOut(s.Corpus().Published())...)
 	options.Highlighter = new(highlight.Highlighter)
 	result.Files, err = writeSite(ctx, s, result.Dir, options, o.Progress)
 	if stopped := options.Highlighter.Err(); stopped != nil {

@@ -43,7 +43,7 @@
       addMark(letters, texts.currentNode.parentElement);
     }
   }
-  for (const el of document.querySelectorAll("svg, img, select, input:not(.tabs > label > input)")) {
+  for (const el of document.querySelectorAll("svg, img, select, input")) {
     addMark(el.getBoundingClientRect(), el);
   }
 

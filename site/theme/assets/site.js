@@ -46,7 +46,6 @@
     whenStyled(reading);
     filtering();
     cards();
-    tabs();
     diagrams();
   });
 
@@ -244,22 +243,6 @@
       { passive: true },
     );
     mark();
-  }
-
-  // A link to a place inside a tab selects that tab.
-  function tabs() {
-    if (!$(".tab")) return;
-    const reveal = () => {
-      const target = $(".tab :target");
-      for (let tab = target?.closest(".tab"); tab; tab = tab.parentNode.closest(".tab"))
-        $("input", tab.previousElementSibling).checked = true;
-      target?.scrollIntoView();
-    };
-    addEventListener("load", reveal);
-    addEventListener("hashchange", reveal);
-    addEventListener("click", (e) => {
-      if (e.target.closest("a")?.href === location.href) reveal();
-    });
   }
 
   // The filter bar filters elements with data-in by words and by group, and the rows of a document by words.

@@ -1,0 +1,26 @@
+package publish
+
+import (
+	"fmt"
+
+	"atelier/internal/base/plaintext"
+	"atelier/internal/base/xslices"
+	"atelier/internal/check/report"
+	"atelier/internal/corpus"
+)
+
+// leftOut returns the notes about the pages and files that the site leaves out.
+func leftOut(c *corpus.Corpus) (notes []string) {
+	note := func(visibility corpus.Visibility, noun, format string) {
+		pages := xslices.Filter(c.Documents, func(d *corpus.Document) bool { return d.Visibility() == visibility })
+		if len(pages) > 0 {
+			notes = append(notes, fmt.Sprintf(format, plaintext.Count(len(pages), noun), pages[0].Path))
+		}
+	}
+	note(corpus.Draft, "draft", "left out %s, such as %s; to see drafts, run atelier serve")
+	note(corpus.Unlisted, "page", "the menu, the search, and the exports leave out %s, such as the unlisted %s")
+	if skipped := report.SkippedSyntax(c); skipped != "" {
+		notes = append(notes, skipped)
+	}
+	return notes
+}
