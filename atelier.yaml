@@ -34,7 +34,6 @@ site:
         - docs/editors.md
         - docs/own-principles.md
         - docs/bundled-corpus.md
-        - docs/import.md
         - docs/traces.md
         - docs/rename.md
         - docs/review.md

@@ -8,7 +8,6 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
@@ -55,9 +54,6 @@ func PerDocument[T any](p *Pass, derive func() T) T {
 	return value.(T)
 }
 
-// Documents returns the documents to check, in path order. It leaves out imported ones.
-func (p *Pass) Documents() []*corpus.Document { return p.Corpus.Local().Documents }
-
 // Known reports whether the catalog has a rule with that name.
 func (p *Pass) Known(name string) bool {
 	return slices.ContainsFunc(p.Rules, func(r *Rule) bool { return r.Name == name })
@@ -74,7 +70,7 @@ func (p *Pass) Name() string { return p.rule.Name }
 
 // Report adds a finding, and fills in its rule and its default severity. It ignores nil.
 func (p *Pass) Report(d *diag.Diagnostic) {
-	if d == nil || p.belongsToSource(d) {
+	if d == nil {
 		return
 	}
 	d.Rule = p.rule.Name
@@ -99,11 +95,6 @@ func (p *Pass) Report(d *diag.Diagnostic) {
 func (p *Pass) isOptional(d *diag.Diagnostic) bool {
 	configured, _ := p.Config.SeverityOf(d.Rule)
 	return d.Severity == diag.Info && configured <= diag.Info && p.Corpus.IsStrict(d.File.Path)
-}
-
-// belongsToSource reports whether a finding is about the text of an imported file, which only its source can fix.
-func (p *Pass) belongsToSource(d *diag.Diagnostic) bool {
-	return lockfile.Contains(d.File.Path) && d.File.Path != lockfile.Path && p.rule.Group() != "import"
 }
 
 // Fixtures may be wrong on purpose. A folder of tests often contains fixtures, but the links in its

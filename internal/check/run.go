@@ -131,7 +131,7 @@ func (r *runner) checkDocuments(ctx context.Context) {
 	}
 	results := make([]map[*Rule][]*diag.Diagnostic, len(documents))
 	parallel.ForEach(documents, func(i int, d *corpus.Document) {
-		if ctx.Err() == nil && !d.Imported() {
+		if ctx.Err() == nil {
 			results[i] = r.checkDocument(d)
 		}
 	})
@@ -145,7 +145,6 @@ func (r *runner) checkDocuments(ctx context.Context) {
 func (r *runner) checkDocument(d *corpus.Document) map[*Rule][]*diag.Diagnostic {
 	byRule := map[*Rule][]*diag.Diagnostic{}
 	p := r.newPass()
-	p.Corpus = d.Namespace()
 	for _, rule := range r.running {
 		if rule.Document == nil {
 			continue

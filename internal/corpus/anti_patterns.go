@@ -18,8 +18,7 @@ var antiPatternWord = regexp.MustCompile(`(?i)\banti[- ‑]?patterns?\b`)
 // findAntiPatternTables finds the tables of a document that are part of the register.
 func (d *Document) findAntiPatternTables() {
 	c := d.corpus
-	hasPrinciples := c.HasDomains() || len(c.Config.Import.Domains) > 0
-	if !hasPrinciples || !OutsideDomains.Contains(d) {
+	if !c.HasDomains() || !OutsideDomains.Contains(d) {
 		return
 	}
 	isAboutThem := antiPatternWord.MatchString(d.Title) || antiPatternWord.MatchString(path.Base(d.Path))

@@ -119,8 +119,6 @@ func (r *resolver) pathScope(ref *Reference) *scope {
 	case ref == nil:
 	case ref.Target != nil && ref.Target.Domain != nil:
 		return &scope{domain: ref.Target.Domain, byPath: true}
-	case ref.Status != Resolved && r.c.omittedDomain(ref.Path) != "":
-		return &scope{path: ref.Path, byPath: true}
 	case ref.Status == Planned, ref.Status == Dangling && !ref.Bare:
 		return &scope{domain: r.c.domainPath[r.c.DomainFolder(ref.Path)], byPath: true}
 	}
@@ -219,9 +217,6 @@ func (r *resolver) enclosingLinkScope(m *parse.Mention) *scope {
 		return nil
 	}
 	link := r.d.byLink[text.Link]
-	if link != nil && link.Omitted {
-		return r.pathScope(link)
-	}
 	if link == nil || link.Target == nil || link.Target.Kind != KindFirstPrinciples {
 		return nil
 	}

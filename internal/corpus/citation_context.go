@@ -23,7 +23,7 @@ func (d *Document) usesContext() bool {
 		return false
 	}
 	inFolder := filetree.InFolder(d.Path, c.Config.Matrix) || filetree.InFolder(d.Path, c.Config.Review)
-	return inFolder || d.Imported() || (d.Kind == KindGuide && !d.lacksBase())
+	return inFolder || (d.Kind == KindGuide && !d.lacksBase())
 }
 
 // lacksBase reports whether a document derives from principles that don't exist. Its numbers mean those.

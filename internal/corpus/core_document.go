@@ -39,7 +39,7 @@ func (c *Corpus) findCore() {
 }
 
 // OtherCores returns the documents that define core principles, although another one is the core document.
-func (c *Corpus) OtherCores() []*Document { return c.Local().otherCores }
+func (c *Corpus) OtherCores() []*Document { return c.otherCores }
 
 // CoreFolder returns the folder of the core document. It returns "" if there is no such document, or if it is
 // directly in the root or in the folder of a collection.

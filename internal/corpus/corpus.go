@@ -9,7 +9,6 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus/filetree"
@@ -51,17 +50,12 @@ type Corpus struct {
 	Matrix *Document
 	// Manifest is nil if the corpus doesn't have one, or if it only records former names.
 	Manifest *Manifest
-	// Import describes the imported files, or is nil.
-	Import *lockfile.Lock
-	// ModifiedImports are the sorted paths of the imported files that differ from the lock.
-	ModifiedImports []string
 	// Registers are the tables that define ids, by document and offset.
 	Registers    []*Register
 	AntiPatterns []*AntiPattern
 	// FormerNames are the rows of the manifest that record renames and retirements.
 	FormerNames []*FormerName
 
-	local, imported   *Corpus              // the parts of a corpus with an import, or nil
 	otherCores        []*Document          // see [Corpus.OtherCores]
 	selectionProblems []*diag.Diagnostic   // of the setting "principles"
 	leftOut           map[string]*Document // see [Corpus.LeftOutOf]
@@ -70,7 +64,7 @@ type Corpus struct {
 	fileIndex
 }
 
-// A nameIndex finds the definitions of a corpus. [mergedNames] says for each field how an import changes it.
+// A nameIndex finds the definitions of a corpus.
 type nameIndex struct {
 	domainName   map[string]*Domain
 	domainPath   map[string]*Domain
@@ -91,7 +85,7 @@ type nameIndex struct {
 	folders      map[string]bool // folders that start a path reference only if it resolves
 }
 
-// A fileIndex finds the files of a corpus. The union with an import and the published part share all of it.
+// A fileIndex finds the files of a corpus. The published part shares all of it.
 type fileIndex struct {
 	tree        *filetree.Tree
 	byPath      map[string]*Document
@@ -306,7 +300,16 @@ func (c *Corpus) Document(path string) *Document { return c.byPath[path] }
 
 // DomainByName finds a domain by its name, the last part of it, or its folder.
 func (c *Corpus) DomainByName(name string) *Domain {
-	return cmp.Or(c.domainName[name], c.domainPath[name], c.domainPath[lockfile.LocalPath(name)])
+	return cmp.Or(c.domainName[name], c.domainPath[name])
+}
+
+// CurrentDomain is like [Corpus.DomainByName], but also accepts a former name.
+func (c *Corpus) CurrentDomain(name string) *Domain {
+	if row := c.former.byDomain[name]; row != nil && c.DomainByName(name) == nil {
+		now, _ := c.Successor(row.Now)
+		name = c.DomainFolderOf(now)
+	}
+	return c.DomainByName(name)
 }
 
 // DomainsNamed returns the domains with this full name, or else those with this short name.
@@ -347,7 +350,7 @@ func (c *Corpus) UncheckedLinks() []string {
 	var destinations []string
 	for _, d := range c.Documents {
 		for _, l := range slices.Concat(d.Links, d.LinkDefs, d.HTMLLinks) {
-			if d.corpus.Config.Unchecked(l.Destination) {
+			if c.Config.Unchecked(l.Destination) {
 				destinations = append(destinations, l.Destination)
 			}
 		}
@@ -371,7 +374,7 @@ func (c *Corpus) Problems() []*diag.Diagnostic {
 		out = append(out, d.Problems...)
 	}
 	out = append(out, c.tree.Problems...)
-	out = append(out, c.Local().selectionProblems...)
+	out = append(out, c.selectionProblems...)
 	diag.Sort(out)
 	return out
 }
@@ -380,20 +383,19 @@ func (c *Corpus) Problems() []*diag.Diagnostic {
 func (c *Corpus) HasDomains() bool { return c.Core != nil || len(c.Domains) > 0 }
 
 // UsesFormat reports whether the tree has principles in atelier's own format. Other trees are checked as plain
-// Markdown, also if they select rules. Rules ask [Corpus.Local], because an import must not change how other
-// files are checked.
+// Markdown, also if they select rules.
 func (c *Corpus) UsesFormat() bool {
 	return c.Core != nil || slices.ContainsFunc(c.Domains, func(d *Domain) bool { return !d.Selected() })
 }
 
 // IsStrict reports whether the conventions of the format apply to a file. They don't in a tree without principles
 // in that format. They also don't apply to a page that no setting names, which may be written for another tool.
-func (c *Corpus) IsStrict(name string) bool { return c.Local().UsesFormat() && !c.IsOtherPage(name) }
+func (c *Corpus) IsStrict(name string) bool { return c.UsesFormat() && !c.IsOtherPage(name) }
 
 // IsOtherPage reports whether a file is a page that is read only because every Markdown file is.
 func (c *Corpus) IsOtherPage(name string) bool {
 	d := c.byPath[name]
-	isPage := d != nil && d.Kind == KindPage && !d.Imported()
+	isPage := d != nil && d.Kind == KindPage
 	return isPage && !config.MatchDocument(c.Config.NamedDocuments(), name)
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"atelier/internal/base/config"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/parse"
 )
 
@@ -78,7 +77,7 @@ func (c *Corpus) DirectionOf(from *Document, to string) Direction {
 		return Unordered
 	case from == c.Core:
 		return Backward
-	case lockfile.Contains(to), fromNewest && !toNewest:
+	case fromNewest && !toNewest:
 		return Forward
 	case toNewest && !fromNewest && from.Kind != KindGuide:
 		return Backward

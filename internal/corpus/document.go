@@ -49,7 +49,7 @@ type Document struct {
 	// WithoutDomain are the bare P-numbers that stay text, because no cell or heading names exactly one domain.
 	WithoutDomain []*parse.Mention
 
-	corpus *Corpus    // see [Document.Namespace]
+	corpus *Corpus
 	hidden Visibility // only [Corpus.Hiding] sets it
 	// titles lists the titles of its principles. For a duplicate number, the first one counts.
 	titles    []title

@@ -2,8 +2,6 @@ package corpus
 
 import (
 	"strings"
-
-	"atelier/internal/base/lockfile"
 )
 
 // domainNames finds a domain by what people call it. The keys come from [nameKey].
@@ -40,9 +38,6 @@ func (c *Corpus) indexDomainNames() {
 			add(names.byFolder, nameKey(name), c.domainName[name])
 		}
 		add(names.byFolder, nameKey(d.Path), d)
-		if original := lockfile.SourcePath(d.Path); c.domainPath[original] == nil {
-			add(names.byFolder, nameKey(original), d)
-		}
 		names.longest = max(names.longest, len(d.Name))
 		if !d.Selected() {
 			add(names.byTitle, nameKey(d.Title()), d)

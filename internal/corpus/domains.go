@@ -123,9 +123,6 @@ func (c *Corpus) orderDomains() {
 		return d.Row.Place
 	}
 	slices.SortStableFunc(c.Domains, func(a, b *Domain) int {
-		if a.First.Imported() {
-			return 0 // the lock has the order of the source
-		}
 		return cmp.Or(cmp.Compare(place(a.First), place(b.First)), cmp.Compare(a.Path, b.Path))
 	})
 	for _, d := range c.Domains {

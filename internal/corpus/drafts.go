@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
@@ -73,17 +72,10 @@ func (d *Document) Status() parse.Status {
 	return status
 }
 
-// LeavesOut reports whether a path has no rules because its document isn't in force, here or in the source of the
-// import.
+// LeavesOut reports whether a path has no rules because its document isn't in force.
 func (c *Corpus) LeavesOut(name string) bool {
-	if d := c.Document(name); d != nil {
-		return len(d.LeftOut) > 0
-	}
-	if c.Import == nil || !lockfile.Contains(name) {
-		return false
-	}
-	_, isWithdrawn := slices.BinarySearch(c.Import.Withdrawn, lockfile.SourcePath(name))
-	return isWithdrawn
+	d := c.Document(name)
+	return d != nil && len(d.LeftOut) > 0
 }
 
 // Hiding connects the documents again for a site. hidden returns [Draft] or [Unlisted] for the documents to hide, and
@@ -96,33 +88,20 @@ func (c *Corpus) Hiding(hidden func(*Document) Visibility, changes []source.Chan
 	for _, change := range changes {
 		edited[change.Path] = change.New
 	}
-	var local, imported []*parse.Document
-	for _, d := range c.Documents {
-		switch content, isEdited := edited[d.Path]; {
-		case d.Imported():
-			imported = append(imported, d.Document)
-		case isEdited:
-			local = append(local, parse.Bytes(d.Path, content))
-		default:
-			local = append(local, d.Document)
+	documents := xslices.Map(c.Documents, func(d *Document) *parse.Document {
+		if content, isEdited := edited[d.Path]; isEdited {
+			return parse.Bytes(d.Path, content)
 		}
-	}
+		return d.Document
+	})
 
-	out := newCorpus(c.tree, c.Config, local)
+	out := newCorpus(c.tree, c.Config, documents)
 	for _, d := range out.Documents {
 		d.hidden = hidden(d)
 	}
 	out.findDomains()
 	out.selectPrinciples()
 	out.defineNames()
-	if c.Import != nil {
-		out = out.withImport(c.Import, imported)
-		for _, d := range out.imported.Documents {
-			if d.Kind == KindDerived { // the lock says which documents define principles
-				d.hidden = hidden(d)
-			}
-		}
-	}
 	_ = out.resolveReferences(context.Background()) // it fails only if its context ends
 	out.dropHidden()
 	return out
@@ -139,11 +118,7 @@ func (c *Corpus) dropHidden() {
 			delete(c.byPath, d.Path)
 		}
 	}
-	for _, part := range []*Corpus{c, c.local, c.imported} {
-		if part != nil {
-			part.Documents = xslices.Filter(part.Documents, isListed)
-		}
-	}
+	c.Documents = xslices.Filter(c.Documents, isListed)
 	for _, domain := range c.Domains {
 		domain.Documents = xslices.Filter(domain.Documents, isListed)
 	}

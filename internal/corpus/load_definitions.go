@@ -60,9 +60,6 @@ func (c *Corpus) resolveReferences(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	if c.imported != nil {
-		linkMatrix(c.imported.Matrix)
-	}
 	linkMatrix(c.Matrix)
 	c.linkAntiPatterns()
 	return nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"slices"
 	"sync"
 
 	"atelier/internal/base/config"
@@ -47,32 +46,27 @@ func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Cor
 	if err != nil {
 		return nil, err
 	}
-	imported := t.ReadImported()
-	names := slices.Concat(t.Documents, imported.Documents)
-	if len(names) == 0 && len(t.Problems) == 0 {
+	if len(t.Documents) == 0 && len(t.Problems) == 0 {
 		return nil, ErrNoDocuments
 	}
-	documents, err := l.parseAll(ctx, t, names)
+	documents, err := l.parseAll(ctx, t)
 	if err != nil {
 		return nil, err
 	}
 
-	c := newCorpus(t, cfg, documents[:len(t.Documents)])
+	c := newCorpus(t, cfg, documents)
 	c.findDomains()
 	c.selectPrinciples()
 	c.defineNames()
-	if imported.Lock != nil {
-		c = c.withImport(imported.Lock, documents[len(t.Documents):])
-		c.ModifiedImports = imported.Modified
-	}
 	if err := c.resolveReferences(ctx); err != nil {
 		return nil, err
 	}
 	return c, nil
 }
 
-// parseAll returns the syntax of the named files in order, and forgets all other files.
-func (l *Loader) parseAll(ctx context.Context, t *filetree.Tree, names []string) ([]*parse.Document, error) {
+// parseAll returns the syntax of the tree's documents in order, and forgets all other files.
+func (l *Loader) parseAll(ctx context.Context, t *filetree.Tree) ([]*parse.Document, error) {
+	names := t.Documents
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	files := make([]parsedFile, len(names))

@@ -39,7 +39,7 @@ type Mark struct {
 
 // MatrixTables returns the hand-written tables of the matrix folder, by document.
 func (c *Corpus) MatrixTables() (tables []*MatrixTable) {
-	if c.Config.Plain || !c.Local().UsesFormat() {
+	if c.Config.Plain || !c.UsesFormat() {
 		return nil
 	}
 	isTraced := map[*Domain]bool{}
@@ -47,7 +47,7 @@ func (c *Corpus) MatrixTables() (tables []*MatrixTable) {
 		isUntraced := func(p *Principle) bool { return len(p.CoreNumbers()) == 0 }
 		isTraced[d] = !slices.ContainsFunc(d.Principles, isUntraced)
 	}
-	for _, d := range c.Local().Documents {
+	for _, d := range c.Documents {
 		if !filetree.InFolder(d.Path, c.Config.Matrix) {
 			continue
 		}

@@ -106,8 +106,6 @@ type Reference struct {
 	Correction string
 	// nearest searches for a similar target, or is nil. See [resolver.suggestLater].
 	nearest func() string
-	// OmittedURL is the page of an omitted target in the site of the source, or "".
-	OmittedURL string
 	// scope is the domain that the text names for a number, or nil.
 	scope *scope
 
@@ -116,9 +114,7 @@ type Reference struct {
 	Status  Status
 	Problem Problem
 	// Asset is set if Path is a published file that isn't a document.
-	Asset bool
-	// Omitted means that the target belongs to the source of the import, but wasn't copied. The status is External.
-	Omitted   bool
+	Asset     bool
 	Generated bool
 	// InLink is set if the mention is inside a link to the same target.
 	InLink bool

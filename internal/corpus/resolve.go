@@ -133,7 +133,6 @@ func (r *resolver) document() {
 		}
 		ref.From = d
 		ref.Mention = m
-		r.markOmitted(ref)
 		r.markUnpublished(ref)
 		if ref.Span == (source.Span{}) {
 			ref.Span = m.Span
@@ -330,7 +329,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 }
 
 func (r *resolver) core(m *parse.Mention) *Reference {
-	if !r.c.Local().HasCores || r.notCitation(m) {
+	if !r.c.HasCores || r.notCitation(m) {
 		return nil
 	}
 	ref := &Reference{Kind: ToCore}
@@ -379,7 +378,7 @@ func (r *resolver) slug(m *parse.Mention) *Reference {
 		return nil
 	}
 	spoken := calledAntiPattern(m)
-	if len(r.c.Local().AntiPatterns) == 0 && !r.c.isImportedDomain(r.c.SlugDomain(m.Text)) {
+	if len(r.c.AntiPatterns) == 0 {
 		if !spoken {
 			return nil
 		}

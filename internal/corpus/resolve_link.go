@@ -21,7 +21,6 @@ func (r *resolver) link(l *parse.Link) *Reference {
 	ref.From = r.d
 	ref.Link = l
 	ref.Kind = ToLink
-	r.markOmitted(ref)
 	r.markUnpublished(ref)
 	ref.Span = l.Span
 	ref.Text = l.Destination
@@ -200,9 +199,6 @@ func (r *resolver) repositoryPath(name string) string {
 
 // fullPath is like repositoryPath, but its result is relative to the corpus root.
 func (r *resolver) fullPath(name string) string {
-	if r.d.Imported() {
-		return r.importedLinkPath(name)
-	}
 	full := r.repositoryPath(name)
 	up := "."
 	if r.c.Config.Site.Folder == "" {

@@ -18,7 +18,7 @@ import (
 // could belong to another project, the path only counts if it resolves.
 func (r *resolver) path(m *parse.Mention) *Reference {
 	root, _, _ := strings.Cut(m.Path, "/")
-	certain := slices.Contains(r.c.roots, root) || (r.c.folders[root] && r.c.isFromSource(m.Path))
+	certain := slices.Contains(r.c.roots, root)
 	if strings.Contains(m.Path, "/...") || strings.Contains(m.Path, "/…") {
 		return nil
 	}
@@ -48,9 +48,6 @@ func (r *resolver) path(m *parse.Mention) *Reference {
 // folder comes before both.
 func (r *resolver) lookUp(ref *Reference, name string) {
 	clean := path.Clean(name)
-	if !leavesRoot(clean) && !path.IsAbs(clean) {
-		clean = r.c.mountedPath(clean)
-	}
 	if source.IsMarkdown(clean) || strings.HasSuffix(name, "/") {
 		r.findTarget(ref, clean)
 		return
@@ -279,9 +276,7 @@ func (r *resolver) shortCodePath(m *parse.Mention) *Reference {
 		return ref
 	}
 	onlyName := !strings.Contains(strings.TrimSuffix(m.Path, "/"), "/") && m.Principle == 0
-	_, renamed := r.c.Successor(Name{Kind: PathName, Path: ref.Path})
-	knownUpstream := r.c.omittedDomain(ref.Path) != "" || (renamed != nil && renamed.Document.Imported())
-	if onlyName || (ref.Target == nil && ref.Status != Planned && !knownUpstream) {
+	if onlyName || (ref.Target == nil && ref.Status != Planned) {
 		return nil
 	}
 	return ref

@@ -11,7 +11,6 @@ import (
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/fuzzy"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
@@ -43,7 +42,7 @@ func newSelection(c *Corpus) *selection {
 func (d *Document) Selectable() bool {
 	isPage := d.Kind == KindPage || d.Kind == KindRegister
 	isListed := d.hidden < Unlisted && !d.InHiddenFolder()
-	return isPage && isListed && !d.Imported() && (d.Domain == nil || d.Domain.Selected())
+	return isPage && isListed && (d.Domain == nil || d.Domain.Selected())
 }
 
 // IsOrdinaryPage reports whether the path of a document rules out that it has principles, violations, or ids. Unlike
@@ -120,7 +119,7 @@ func (c *Corpus) selectPrinciples() {
 var asDomainName = strings.NewReplacer("/", "-", " ", "-")
 
 // LeftOutOf returns a document that would belong to the domain with a name if it were in force, or nil.
-func (c *Corpus) LeftOutOf(domain string) *Document { return c.Local().leftOut[domain] }
+func (c *Corpus) LeftOutOf(domain string) *Document { return c.leftOut[domain] }
 
 // domainPlace returns the [Domain.Path] for the rules of a file. Its last element is the name of the domain.
 //
@@ -175,18 +174,6 @@ func sectionsNamed(d *parse.Document, names []string) map[*parse.Section]bool {
 
 func headingKey(name string) string {
 	return strings.ToLower(plaintext.OneLine(strings.ReplaceAll(name, "`", "")))
-}
-
-// mount selects the rules of an imported domain.
-func (s *selection) mount(locked lockfile.Domain) {
-	for i := range locked.Selectors {
-		selector := &locked.Selectors[i]
-		for _, name := range selector.Files {
-			if d := s.c.byPath[lockfile.LocalPath(name)]; d != nil {
-				s.add(locked.Name, lockfile.LocalPath(locked.Path), selector, d, Select(d.Document, selector))
-			}
-		}
-	}
 }
 
 // add records the rules of one selector in one document, and creates their domain if it is new.
@@ -410,7 +397,7 @@ func otherForms(s *config.Selector, documents []*Document) string {
 // RequireFormat returns an error for a domain of selected rules, which commands can't add to, number, or rename.
 // It returns nil for a nil domain.
 func (d *Domain) RequireFormat() error {
-	if !d.Selected() || d.First.Imported() {
+	if !d.Selected() {
 		return nil
 	}
 	return fmt.Errorf("the rules of %s have your own form, which this command can't write; edit %s or the setting "+

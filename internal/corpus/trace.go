@@ -7,7 +7,6 @@ import (
 	"sort"
 	"strings"
 
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/parse"
 )
@@ -63,12 +62,9 @@ func (t *TraceTable) RowAt(offset int) *Trace {
 	return t.Rows[i]
 }
 
-// findMatrix sets Matrix. An import has its rows in a file that the lock names.
+// findMatrix sets Matrix.
 func (c *Corpus) findMatrix() {
 	name := path.Join(c.Config.Matrix, MatrixFile)
-	if c.Import != nil {
-		name = lockfile.LocalPath(c.Import.Traces)
-	}
 	if d := c.byPath[name]; d != nil && d.Domain == nil && d.Published() && d.hidden != Unlisted {
 		c.Matrix = d
 	}
@@ -259,9 +255,7 @@ func linkMatrix(matrix *Document) {
 			continue
 		}
 		p.Trace = cmp.Or(p.Trace, row)
-		if !matrix.Imported() {
-			p.MatrixRows = append(p.MatrixRows, row)
-		}
+		p.MatrixRows = append(p.MatrixRows, row)
 	}
 }
 

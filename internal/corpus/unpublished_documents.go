@@ -16,14 +16,14 @@ func (d *Document) Published() bool {
 }
 
 // InHiddenFolder reports whether a document is in .github, or is a roadmap in a hidden folder.
-func (d *Document) InHiddenFolder() bool { return config.Hidden(d.Path) && !d.Imported() }
+func (d *Document) InHiddenFolder() bool { return config.Hidden(d.Path) }
 
 // agentNotes matches the names of the files that coding agents read in any folder, such as CLAUDE.local.md.
 var agentNotes = regexp.MustCompile(`^(?:AGENTS(?:\.override)?|CLAUDE.*|GEMINI)\.md$`)
 
 // isOnlyForAgents reports whether a document has notes for coding agents, and no adopted rules.
 func (d *Document) isOnlyForAgents() bool {
-	return agentNotes.MatchString(path.Base(d.Path)) && len(d.Selected) == 0 && !d.Imported()
+	return agentNotes.MatchString(path.Base(d.Path)) && len(d.Selected) == 0
 }
 
 // Published returns the corpus without the documents that are only checked. The result shares
@@ -34,23 +34,19 @@ func (c *Corpus) Published() *Corpus {
 		return c
 	}
 	published := &Corpus{
-		Config:          c.Config,
-		Documents:       documents,
-		Unlisted:        c.Unlisted,
-		Domains:         c.Domains,
-		Core:            c.Core,
-		Cores:           c.Cores,
-		HasCores:        c.HasCores,
-		Manifest:        c.Manifest,
-		Import:          c.Import,
-		ModifiedImports: c.ModifiedImports,
-		Registers:       c.Registers,
-		AntiPatterns:    c.AntiPatterns,
-		FormerNames:     c.FormerNames,
-		local:           c.local,
-		imported:        c.imported,
-		nameIndex:       c.nameIndex,
-		fileIndex:       c.fileIndex,
+		Config:       c.Config,
+		Documents:    documents,
+		Unlisted:     c.Unlisted,
+		Domains:      c.Domains,
+		Core:         c.Core,
+		Cores:        c.Cores,
+		HasCores:     c.HasCores,
+		Manifest:     c.Manifest,
+		Registers:    c.Registers,
+		AntiPatterns: c.AntiPatterns,
+		FormerNames:  c.FormerNames,
+		nameIndex:    c.nameIndex,
+		fileIndex:    c.fileIndex,
 	}
 	published.inverse = sync.OnceValue(published.index)
 	return published

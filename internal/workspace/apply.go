@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"atelier/internal/base/git"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
@@ -23,7 +22,7 @@ import (
 )
 
 // Apply writes changes to disk. It is the only way to change a file of the corpus. Each path may
-// occur once: see [source.MergeChanges]. Overlays stay as they are. Changing an imported file is an error.
+// occur once: see [source.MergeChanges]. Overlays stay as they are.
 //
 // If a file differs from the content that its change is based on, nothing is written, and the error
 // wraps [safefs.ErrChanged]. Each file is replaced atomically, but the list isn't: if a write fails, or
@@ -32,17 +31,6 @@ import (
 //
 // Before the first write, [Options.Warnf] gets the text that a person may have put into a generated block.
 func (w *Workspace) Apply(changes []source.Change) (applied []source.Change, err error) {
-	for _, c := range changes {
-		if lockfile.Contains(c.Path) {
-			return nil, fmt.Errorf("%s is imported and read-only; "+
-				"change it in its source, and run atelier import --update", c.Path)
-		}
-	}
-	return w.write(changes)
-}
-
-// write is [Workspace.Apply] without the protection of imported files.
-func (w *Workspace) write(changes []source.Change) (applied []source.Change, err error) {
 	root, err := w.currentRoot()
 	if err != nil {
 		return nil, err

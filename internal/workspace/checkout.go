@@ -11,7 +11,6 @@ import (
 	"testing/fstest"
 
 	"atelier/internal/base/git"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
@@ -68,7 +67,7 @@ func (v *checkoutView) over(disk fs.FS, dir string) (*overlayFS, error) {
 // isReadByCheck reports whether the content of a file can matter to the check.
 func isReadByCheck(name string) bool {
 	settings := []string{".json", ".mdc", ".yaml", ".yml"}
-	return source.IsMarkdown(name) || lockfile.Contains(name) || slices.Contains(settings, path.Ext(name))
+	return source.IsMarkdown(name) || slices.Contains(settings, path.Ext(name))
 }
 
 // checkCheckout returns an error if git would misread or miss a write to one of some paths in a folder.

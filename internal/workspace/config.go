@@ -81,9 +81,6 @@ func validateConfig(c *corpus.Corpus) error {
 	if err := c.CheckSiteFiles(); err != nil {
 		return err
 	}
-	if c.Import == nil && len(cfg.Import.Domains) > 0 {
-		return nil // the copy is damaged, which has its own error
-	}
 	return cfg.ValidateDomains(func(name string) string { return unknownDomain(c, name) })
 }
 

@@ -5,10 +5,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"atelier/internal/base/config"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/safefs"
 	"atelier/internal/corpus/filetree"
 )
@@ -27,11 +25,8 @@ func findRoot(dir string) (string, error) {
 }
 
 // RootOf returns the nearest corpus root at or above an absolute folder, or else the top of its git
-// repository, or "". Imported documents belong to the root that imports them.
+// repository, or "".
 func RootOf(folder string) string {
-	if importer, _, found := strings.Cut(filepath.ToSlash(folder)+"/", "/"+lockfile.Dir+"/"); found {
-		return filepath.Clean(importer + "/")
-	}
 	return cmp.Or(safefs.FindUp(folder, isCorpus), safefs.FindUp(folder, isGitRoot))
 }
 
@@ -42,11 +37,8 @@ func isCorpus(dir string) bool {
 		return false
 	}
 	defer func() { _ = root.Close() }()
-	return isCorpusFS(root.FS()) && !isImportFolder(filepath.ToSlash(dir))
+	return isCorpusFS(root.FS())
 }
-
-// isImportFolder reports whether a folder is part of an imported copy, which only looks like a corpus.
-func isImportFolder(dir string) bool { return strings.Contains("/"+dir+"/", "/"+lockfile.Dir+"/") }
 
 func isCorpusFS(fsys fs.FS) bool {
 	_, err := fs.Stat(fsys, config.FileName)

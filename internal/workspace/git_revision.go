@@ -22,7 +22,7 @@ import (
 // AtRevision loads the corpus at a git revision. It uses the configuration of s, so that the two can
 // be compared. If the revision has no documents, the error wraps [corpus.ErrNoDocuments].
 func (s *Snapshot) AtRevision(ctx context.Context, rev string) (*Snapshot, error) {
-	repository, err := s.repository(ctx, "a revision")
+	repository, err := openRepository(ctx, s.workspace.dir, "a revision")
 	if err != nil {
 		return nil, err
 	}
@@ -44,18 +44,30 @@ func (s *Snapshot) AtRevision(ctx context.Context, rev string) (*Snapshot, error
 
 // ChangedFiles returns the paths of the files that changed since the last common commit of HEAD and a
 // revision, including uncommitted changes. They are relative to the top of the repository.
+//
+// If the corpus is a submodule or a second checkout in the repository of the current folder, they are the files of
+// that outer repository, without the corpus.
 func (s *Snapshot) ChangedFiles(ctx context.Context, rev string) ([]string, error) {
-	repository, commit, err := s.mergeBase(ctx, rev)
+	dir := s.workspace.dir
+	outer, _ := RepositoryOf(".")
+	inner, _ := RepositoryOf(dir)
+	nested, isInside := safefs.RelPath(outer, inner)
+	isNested := isInside && s.workspace.IsRemote()
+	if isNested {
+		dir = outer
+	}
+	repository, commit, err := mergeBase(ctx, dir, rev)
 	if err != nil {
 		return nil, err
 	}
-	return repository.ChangedFiles(ctx, commit)
+	paths, err := repository.ChangedFiles(ctx, commit)
+	return xslices.Filter(paths, func(name string) bool { return !isNested || !filetree.InFolder(name, nested) }), err
 }
 
 // ChangesFrom compares s with a result of [Snapshot.AtRevision]. The diff covers the documents, the files that they
 // link to, the settings, and the baseline.
 func (s *Snapshot) ChangesFrom(ctx context.Context, old *Snapshot) (*changes.Diff, error) {
-	repository, err := s.repository(ctx, "a revision")
+	repository, err := openRepository(ctx, s.workspace.dir, "a revision")
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +109,7 @@ func (w *Workspace) loadRevision(
 // checkBase loads the merge base with its own configuration and baseline.
 func (s *Snapshot) checkBase(ctx context.Context, rev string) (*check.Base, error) {
 	w := s.workspace
-	repository, commit, err := s.mergeBase(ctx, rev)
+	repository, commit, err := mergeBase(ctx, w.dir, rev)
 	if err != nil {
 		return nil, err
 	}
@@ -149,28 +161,6 @@ func (s *Snapshot) baseConfig(tree fs.FS, content []byte) (*config.Config, error
 	return cfg, nil
 }
 
-// mergeBase returns the repository of the corpus, and the last common commit of HEAD and a revision.
-func (s *Snapshot) mergeBase(ctx context.Context, rev string) (*git.Repository, string, error) {
-	repository, err := s.repository(ctx, "--since")
-	if err != nil {
-		return nil, "", err
-	}
-	commit, err := repository.MergeBase(ctx, rev)
-	if err != nil {
-		return nil, "", fmt.Errorf("--since %s: %w", rev, err)
-	}
-	return repository, commit, nil
-}
-
-// repository opens the git repository of the corpus. what names the feature that needs it.
-func (s *Snapshot) repository(ctx context.Context, what string) (*git.Repository, error) {
-	repository, err := git.Open(ctx, s.workspace.dir)
-	if err != nil {
-		return nil, fmt.Errorf("%s needs a git repository and the git program: %w", what, err)
-	}
-	return repository, nil
-}
-
 // Origin returns the web URL of the remote "origin" of the corpus, or "". It differs from clone to clone, so
 // findings and generated files must not use it.
 func (w *Workspace) Origin(ctx context.Context) repourl.Repository {
@@ -184,4 +174,26 @@ func (w *Workspace) Origin(ctx context.Context) repourl.Repository {
 // treeAt returns the files of the corpus at a commit.
 func (s *Snapshot) treeAt(ctx context.Context, repository *git.Repository, commit string) (fs.FS, error) {
 	return repository.Tree(ctx, commit, s.corpus.Config.Phase, check.BaselineFile, agentfiles.StateFile)
+}
+
+// mergeBase returns the repository of a folder, and the last common commit of HEAD and a revision.
+func mergeBase(ctx context.Context, dir, rev string) (*git.Repository, string, error) {
+	repository, err := openRepository(ctx, dir, "--since")
+	if err != nil {
+		return nil, "", err
+	}
+	commit, err := repository.MergeBase(ctx, rev)
+	if err != nil {
+		return nil, "", fmt.Errorf("--since %s: %w", rev, err)
+	}
+	return repository, commit, nil
+}
+
+// openRepository opens the git repository of a folder. what names the feature that needs it.
+func openRepository(ctx context.Context, dir, what string) (*git.Repository, error) {
+	repository, err := git.Open(ctx, dir)
+	if err != nil {
+		return nil, fmt.Errorf("%s needs a git repository and the git program: %w", what, err)
+	}
+	return repository, nil
 }

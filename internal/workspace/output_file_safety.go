@@ -15,7 +15,6 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/git"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/safefs"
 	"atelier/internal/check"
 	"atelier/internal/corpus/filetree"
@@ -151,7 +150,7 @@ func (s *Snapshot) CheckNotCorpusFile(name string) error {
 	cfg := s.corpus.Config
 	own, inside := safefs.RelPath(s.workspace.dir, name)
 	isSetting := own == config.FileName || own == cfg.Phase
-	if inside && (s.corpus.Document(own) != nil || isSetting || lockfile.Contains(own)) {
+	if inside && (s.corpus.Document(own) != nil || isSetting) {
 		return refuseToOverwrite(name, name)
 	}
 	return refuseToOverwrite(name, s.workspace.options.ConfigFile)

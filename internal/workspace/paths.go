@@ -13,7 +13,6 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/fuzzy"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/safefs"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/filetree"
@@ -141,12 +140,10 @@ func (s *Snapshot) isMissing(arg, name string) bool {
 	return errors.Is(err, fs.ErrNotExist)
 }
 
-// hasDocumentsIn reports whether a path is phase.json, an imported file, a document, or a folder with documents.
+// hasDocumentsIn reports whether a path is phase.json, a document, or a folder with documents.
 func (s *Snapshot) hasDocumentsIn(name string) bool {
 	isPhaseFile := name != "" && name == s.corpus.Config.Phase && !s.isMissing(name, name)
-	overlapsImport := isWithin(lockfile.Dir, name) || lockfile.Contains(name)
-	isImported := s.corpus.Import != nil && overlapsImport && !s.isMissing(name, name)
-	if name == "." || isPhaseFile || isImported {
+	if name == "." || isPhaseFile {
 		return true
 	}
 	return slices.ContainsFunc(s.corpus.Paths(), func(p string) bool { return isWithin(p, name) })

@@ -23,8 +23,7 @@ func usePlain(cfg *config.Config, fsys fs.FS, files []string) {
 		}
 	}
 	corpora := slices.DeleteFunc(nestedCorpora(fsys, files), func(folder string) bool {
-		inSite := slices.ContainsFunc(sites, func(site string) bool { return filetree.InFolder(folder, site) })
-		return inSite || isImportFolder(folder)
+		return slices.ContainsFunc(sites, func(site string) bool { return filetree.InFolder(folder, site) })
 	})
 	cfg.UsePlain(files, corpora, sites)
 }

@@ -10,7 +10,6 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
@@ -140,7 +139,7 @@ func (s *Snapshot) RequireCorpus() error {
 	w := s.workspace
 	cfg := s.corpus.Config
 	switch {
-	case !cfg.Plain, s.corpus.Import != nil, len(cfg.Principles) > 0 && s.corpus.UsesFormat():
+	case !cfg.Plain, len(cfg.Principles) > 0 && s.corpus.UsesFormat():
 		return nil
 	case len(cfg.Corpora) > 0:
 		return fmt.Errorf("%s has no corpus of principles, but %s does: name it with -C",
@@ -156,11 +155,7 @@ func (s *Snapshot) RequireCorpus() error {
 }
 
 // RequirePrinciples is like [Snapshot.RequireCorpus], but accepts plain Markdown with a domain.
-// It includes [Snapshot.RequireCompleteImport].
 func (s *Snapshot) RequirePrinciples() error {
-	if err := s.RequireCompleteImport(); err != nil {
-		return err
-	}
 	if len(s.corpus.Domains) > 0 {
 		return nil
 	}
@@ -169,23 +164,6 @@ func (s *Snapshot) RequirePrinciples() error {
 			s.workspace.RootFlag())
 	}
 	return s.RequireCorpus()
-}
-
-// RequireCompleteImport returns an error if imported files are missing, so that a review would skip their rules.
-func (s *Snapshot) RequireCompleteImport() error {
-	c := s.corpus
-	damaged := xslices.Filter(c.ModifiedImports, func(name string) bool {
-		exists, _, _ := c.Find(name)
-		return !exists
-	})
-	if c.Import == nil && len(c.Config.Import.Domains) > 0 {
-		damaged = append(damaged, lockfile.Path)
-	}
-	if len(damaged) == 0 {
-		return nil
-	}
-	return fmt.Errorf("the imported rules are incomplete, because %s is missing or invalid; "+
-		"restore it with git, or run atelier import --update%s", damaged[0], s.workspace.RootFlag())
 }
 
 // ScopeNotes returns sentences for the user about which folders were read or skipped.

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"atelier/internal/base/config"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/watch"
 	"atelier/internal/check"
@@ -39,7 +38,7 @@ func (w *Workspace) Watch(
 // isBuildOutput reports whether a path is a file in a folder that git ignores. The folders themselves
 // stay watched, because .gitignore may change.
 func (w *Workspace) isBuildOutput(cfg *config.Config, name string) bool {
-	if path.Base(name) == ".gitignore" || lockfile.Contains(name) || !cfg.GitIgnores(path.Dir(name)) {
+	if path.Base(name) == ".gitignore" || !cfg.GitIgnores(path.Dir(name)) {
 		return false
 	}
 	info, err := os.Lstat(filepath.Join(w.dir, name))
@@ -67,7 +66,7 @@ func ignoreEvent(cfg *config.Config, name string) bool {
 	}
 	base := path.Base(name)
 	isSetting := base == ".gitignore" || name == check.BaselineFile
-	leadsToInput := isWithin(lockfile.Dir, name) || isWithin(cfg.Roadmap, name) || isWithin(cfg.Phase, name)
+	leadsToInput := isWithin(cfg.Roadmap, name) || isWithin(cfg.Phase, name)
 	if isSetting || leadsToInput {
 		return false
 	}

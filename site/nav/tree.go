@@ -45,7 +45,7 @@ func (n *Node) Pages() (pages []*Node) {
 	return pages
 }
 
-// A Tree has one node for each published local document outside of domains, and for each other document that
+// A Tree has one node for each published document outside of domains, and for each other document that
 // site.nav names. It is immutable.
 type Tree struct {
 	// Root has the document of the home page, unless site.nav places it.
@@ -67,7 +67,7 @@ type builder struct {
 // Build returns the tree of a corpus. Its top level is the setting site.nav, or else the content of the root.
 // The documents that the setting leaves out follow in one section.
 func Build(c *corpus.Corpus, urls *routes.Table) *Tree {
-	documents := xslices.Filter(c.Local().Documents, func(d *corpus.Document) bool {
+	documents := xslices.Filter(c.Documents, func(d *corpus.Document) bool {
 		return !d.InFormatDomain() && d.Published()
 	})
 	b := &builder{

@@ -46,8 +46,7 @@ func (s *builder) guideTiles(url string) groups[row] {
 	return collections
 }
 
-// collectionTitle returns the heading for the folder of a collection: "Languages" for "languages". An imported
-// collection has the same heading as a local one with its name.
+// collectionTitle returns the heading for the folder of a collection: "Languages" for "languages".
 func collectionTitle(folder string) string {
 	name := path.Base(folder)
 	if name == "." {

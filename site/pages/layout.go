@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"atelier/internal/base/plaintext"
-	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/matrix"
 	"atelier/site/catalog"
@@ -255,14 +254,12 @@ func (s *builder) docsURL() string {
 	return ""
 }
 
-// findAntiPatterns returns the page of the first register of anti-patterns, or "". An imported one comes last.
+// findAntiPatterns returns the page of the first register of anti-patterns, or "".
 func (s *plan) findAntiPatterns() string {
-	registers := xslices.Filter(s.Corpus.Documents, (*corpus.Document).ListsAntiPatterns)
-	if len(registers) == 0 {
-		return ""
+	if i := slices.IndexFunc(s.Corpus.Documents, (*corpus.Document).ListsAntiPatterns); i >= 0 {
+		return s.DocumentURL(s.Corpus.Documents[i])
 	}
-	local := slices.IndexFunc(registers, func(d *corpus.Document) bool { return !d.Imported() })
-	return s.DocumentURL(registers[max(0, local)])
+	return ""
 }
 
 // decisionsURL returns the page of the first register of decisions, or "".

@@ -84,9 +84,6 @@ func (p *placement) Link(l *parse.Link) markdown.Target {
 	if ref == nil {
 		return markdown.Target{}
 	}
-	if ref.Omitted {
-		return markdown.Target{URL: ref.OmittedURL, External: ref.OmittedURL != ""}
-	}
 	if ref.Status == corpus.External && p.AllowsURL(l.Destination) {
 		return markdown.Target{URL: l.Destination, External: true}
 	}

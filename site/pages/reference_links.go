@@ -126,12 +126,6 @@ func (p *placement) reference(t *referenceTarget) *markdown.Reference {
 		return m
 	}
 	switch ref.Status {
-	case corpus.External:
-		if ref.OmittedURL == "" {
-			return nil
-		}
-		m.URL = ref.OmittedURL
-		m.Class = "ref"
 	case corpus.Planned:
 		m.Class = "planned"
 		m.Tooltip = "planned: " + ref.Path

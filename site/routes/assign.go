@@ -62,16 +62,16 @@ func Assign(c *corpus.Corpus) *Table {
 		if t.files[name] != "" {
 			continue
 		}
-		got, by := t.claimFree(PublicPath(name), "-file", "", name)
+		got, by := t.claimFree(name, "-file", "", name)
 		t.files[name] = got
-		if got != PublicPath(name) {
+		if got != name {
 			t.clashes = append(t.clashes, Clash{File: name, Wanted: name, By: by, Got: got})
 		}
 	}
 	for _, d := range c.WithUnlisted() {
 		for _, text := range d.Aliases() {
 			page, ok := parse.AliasPage(text)
-			if !ok || d.Imported() {
+			if !ok {
 				continue // a rule reports this, or it is a URL of another site
 			}
 			if by := t.takenBy(page); by != "" {

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"atelier/internal/base/config"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
 )
@@ -63,7 +62,7 @@ const readmePage = "readme.html"
 // wantedPage returns the default URL of a document. The index of a folder, or else its README, is its index.html.
 // But in a tree with principles, the root README isn't the home page.
 func wantedPage(c *corpus.Corpus, d *corpus.Document) string {
-	name := PublicPath(d.Path)
+	name := d.Path
 	folder := path.Dir(name)
 	base := strings.TrimSuffix(name, path.Ext(name))
 	switch source.IndexName(name) {
@@ -75,15 +74,6 @@ func wantedPage(c *corpus.Corpus, d *corpus.Document) string {
 		}
 	}
 	return path.Join(folder, HomePage)
-}
-
-// PublicPath returns the place of a file or folder in the site. Imported files are in "imported",
-// because many hosts don't serve hidden folders.
-func PublicPath(name string) string {
-	if lockfile.Contains(name) {
-		return path.Join("imported", lockfile.SourcePath(name))
-	}
-	return name
 }
 
 func hasIndex(c *corpus.Corpus, folder string) bool {
@@ -113,7 +103,7 @@ func RuleID(p *corpus.Principle) string {
 // Selected rules have their own folder, because their ids may be the names of the documents around them.
 func PrinciplePage(p *corpus.Principle) string {
 	if !p.Domain.Selected() {
-		return path.Join(PublicPath(p.Domain.Path), p.Anchor()+".html")
+		return path.Join(p.Domain.Path, p.Anchor()+".html")
 	}
 	name := p.Anchor() + ".html"
 	if name == HomePage {
@@ -124,16 +114,12 @@ func PrinciplePage(p *corpus.Principle) string {
 
 // RuleListPage returns the page that lists the selected rules of a domain.
 func RuleListPage(d *corpus.Domain) string {
-	folder := "r"
-	if d.First.Imported() {
-		folder = "imported/r"
-	}
-	return path.Join(folder, d.Name, HomePage)
+	return path.Join("r", d.Name, HomePage)
 }
 
 // CorePage returns the page of a core principle.
 func CorePage(c *corpus.Core) string {
-	return path.Join(path.Dir(PublicPath(c.Document.Path)), c.Anchor()+".html")
+	return path.Join(path.Dir(c.Document.Path), c.Anchor()+".html")
 }
 
 // PrintPage returns the page with all documents of the domain.
@@ -141,7 +127,7 @@ func PrintPage(d *corpus.Domain) string {
 	if d.Path == "." {
 		return "print-domain.html"
 	}
-	return path.Join(PublicPath(d.Path), "print.html")
+	return path.Join(d.Path, "print.html")
 }
 
 // DomainIndexPage returns the page with a domain's part of an index page.

@@ -63,7 +63,6 @@ type Config struct {
 	// Exceptions allow some code to breach a rule.
 	Exceptions []Exception
 	Site       Site
-	Import     Import
 	// Origins has the location of each setting, by dotted key. A missing key has its default value.
 	Origins map[string]string
 	// Plain means that no file has a role because of its place, see [Config.UsePlain]. To learn
@@ -403,7 +402,6 @@ func (c *Config) Values() []Value {
 		{"maxMegabytes", strconv.Itoa(c.MaxMegabytes), ""},
 		{"site.title", c.Site.Title, ""}, {"site.baseURL", c.Site.BaseURL, ""},
 		{"site.repository", c.Site.Repository, ""},
-		{"import.from", c.Import.From, ""}, {"import.domains", list(c.Import.Domains), ""},
 		{"site.exports", list(c.Site.Exports), ""}, {"site.nav", list(navTargets), ""},
 	}
 	values = append(values, c.Site.values()...)

@@ -92,7 +92,6 @@ func TestErrorLocations(t *testing.T) {
 		"collections: [\"[\"]\n":                 "x.yaml:1:15: \"[\" isn't a valid glob",
 		"exclude: /abs\n":                        "x.yaml:1:10: \"/abs\": globs must be relative",
 		"manifest: ../up.md\n":                   "x.yaml:1:11: manifest must be a path inside",
-		"import:\n  origin: x\n":                 "x.yaml:2:3: unknown key \"origin\" in import; use domains or from",
 		"site:\n  footer: Ask: me\n":             "x.yaml:2:11: mapping value is not allowed in this context; put a text with a colon in quotes",
 		"site:\n  tilte: x\n":                    "x.yaml:2:3: unknown key \"tilte\" in site",
 		"nope: 1\nsite: 2\n":                     "x.yaml:2:7: site must contain",
@@ -227,8 +226,6 @@ func TestSchema(t *testing.T) {
 			text.WriteString(k.name + ": [a]\n")
 		case "maxMegabytes":
 			text.WriteString("maxMegabytes: 1\n")
-		case "import":
-			text.WriteString("import: {from: a, domains: [b]}\n")
 		case "exceptions":
 			text.WriteString("exceptions: [{item: a, reason: b, until: never}]\n")
 		case "principles":

@@ -116,7 +116,6 @@ var keys = []key{
 	{"exceptions", func(r *reader, n ast.Node) { r.each(n, r.exception) }},
 	{"exclude", func(r *reader, n ast.Node) { r.globs(n, "exclude", &r.config.Exclude) }},
 	{"ignores", (*reader).ignores},
-	{"import", (*reader).importSetting},
 	{"manifest", func(r *reader, n ast.Node) { r.existing(n, "file", "manifest", &r.config.Manifest) }},
 	{"matrix", func(r *reader, n ast.Node) { r.existing(n, "folder", "matrix", &r.config.Matrix) }},
 	{"maxMegabytes", func(r *reader, n ast.Node) { r.positive(n, "maxMegabytes", &r.config.MaxMegabytes) }},

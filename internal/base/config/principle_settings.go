@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 
 	"atelier/internal/base/plaintext"
@@ -223,4 +225,15 @@ func (r *reader) oneOf(pair *ast.MappingValueNode, words []string) string {
 		r.errorf(pair.Value, "unknown value %q for %s; use %s", value, key, plaintext.List(words, "or"))
 	}
 	return value
+}
+
+var plainScalar = regexp.MustCompile(`^[\w./-]+$`)
+
+// yamlString quotes a text unless YAML reads it as the same string.
+func yamlString(text string) string {
+	var value any
+	if plainScalar.MatchString(text) && yaml.Unmarshal([]byte(text), &value) == nil && value == text {
+		return text
+	}
+	return strconv.Quote(text)
 }

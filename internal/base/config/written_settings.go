@@ -19,7 +19,7 @@ type Setting struct {
 // Written returns the values in the configuration file, sorted by key. It has no defaults, and it doesn't
 // depend on comments or layout. It doesn't know the keys, so it also covers future ones.
 //
-// For example, "import: {domains: [a, b]}" has the values "a" and "b", both with the key "import.domains".
+// For example, "site: {copy: [a, b]}" has the values "a" and "b", both with the key "site.copy".
 func (c *Config) Written() []Setting {
 	if c.text == nil {
 		return nil

@@ -13,7 +13,6 @@ import (
 	"strings"
 	"testing/fstest"
 
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 )
 
@@ -24,13 +23,13 @@ const (
 )
 
 // Tree returns the folder at a commit, including symbolic links and checked-out submodules.
-// Only Markdown files, SVG files, imported files, and the files in also have content. Other files are empty, because
+// Only Markdown files, SVG files, and the files in also have content. Other files are empty, because
 // the check only needs to know that they exist.
 func (r *Repository) Tree(ctx context.Context, commit string, also ...string) (fs.FS, error) {
 	tree := fstest.MapFS{} // the standard library's only in-memory file system
 	return tree, r.addTree(ctx, tree, "", commit, func(name string) bool {
 		isSVG := strings.EqualFold(path.Ext(name), ".svg")
-		return source.IsMarkdown(name) || isSVG || slices.Contains(also, name) || lockfile.Contains(name)
+		return source.IsMarkdown(name) || isSVG || slices.Contains(also, name)
 	})
 }
 

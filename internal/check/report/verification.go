@@ -33,13 +33,13 @@ func (v Verification) Lines() []string {
 
 // Verify returns the verification of the selected paths.
 func Verify(f *Findings) Verification {
-	v := &verifier{Findings: f, local: f.Corpus.Local(), ignored: map[string]bool{}}
+	v := &verifier{Findings: f, ignored: map[string]bool{}}
 	var counts []string
 	switch {
-	case v.local.UsesFormat():
+	case v.Corpus.UsesFormat():
 		counts = slices.Concat(v.traces(), v.matrix(), v.links())
 		v.numbersWithoutDomain()
-	case v.local.HasDomains():
+	case v.Corpus.HasDomains():
 		counts = v.citations()
 	}
 	v.uncheckedParts()
@@ -56,8 +56,7 @@ func Verify(f *Findings) Verification {
 // A verifier collects a [Verification]. Its methods for counts return the parts of the first line.
 type verifier struct {
 	*Findings
-	local *corpus.Corpus
-	out   Verification
+	out Verification
 	// ignored has the rules that would have added to a count without the setting "ignores".
 	ignored map[string]bool
 	// lacksSince means that a line already asks for a Since.
@@ -75,7 +74,7 @@ func (v *verifier) reads(rule string, d *corpus.Document) bool {
 	if !v.selects(d.Path) || !v.Ran[rule] {
 		return false
 	}
-	isIgnored := v.local.Config.Ignored(rule, d.Path)
+	isIgnored := v.Corpus.Config.Ignored(rule, d.Path)
 	v.ignored[rule] = v.ignored[rule] || isIgnored
 	return !isIgnored
 }
@@ -83,7 +82,7 @@ func (v *verifier) reads(rule string, d *corpus.Document) bool {
 func (v *verifier) traces() []string {
 	traces := 0
 	domains := map[*corpus.Domain]bool{}
-	for _, d := range v.local.FormatDomains() {
+	for _, d := range v.Corpus.FormatDomains() {
 		for _, p := range d.Principles {
 			if v.reads("trace/missing", d.First) && len(p.CoreNumbers()) > 0 {
 				traces++
@@ -103,9 +102,9 @@ func (v *verifier) traces() []string {
 
 func (v *verifier) matrix() (counts []string) {
 	traces := 0
-	for _, d := range v.local.FormatDomains() {
+	for _, d := range v.Corpus.FormatDomains() {
 		for _, p := range d.Principles {
-			if len(p.MatrixRows) > 0 && v.reads("trace/matrix-mismatch", v.local.Matrix) {
+			if len(p.MatrixRows) > 0 && v.reads("trace/matrix-mismatch", v.Corpus.Matrix) {
 				traces += len(p.MatrixRows)
 			}
 		}
@@ -125,7 +124,7 @@ func (v *verifier) matrix() (counts []string) {
 	}
 	for _, d := range v.documents() {
 		isTable := func(tag *parse.RawHTML) bool { return tag.Tag == "table" }
-		if filetree.InFolder(d.Path, v.local.Config.Matrix) && slices.ContainsFunc(d.RawHTML, isTable) {
+		if filetree.InFolder(d.Path, v.Corpus.Config.Matrix) && slices.ContainsFunc(d.RawHTML, isTable) {
 			v.add("the HTML tables in "+d.Path, "write them in Markdown")
 		}
 	}
@@ -154,12 +153,12 @@ func (v *verifier) unreadTables(tables []*corpus.MatrixTable) {
 // their domains don't link to each other.
 func (v *verifier) links() []string {
 	c := v.Corpus
-	hasMilestones := slices.ContainsFunc(v.local.Documents, func(d *corpus.Document) bool {
+	hasMilestones := slices.ContainsFunc(v.Corpus.Documents, func(d *corpus.Document) bool {
 		return d.Domain != nil && d.Row.Dated() && !d.Row.Unphased()
 	})
 	verified := 0
 	var undated []string // one end of each link without a direction
-	for _, d := range v.local.Documents {
+	for _, d := range v.Corpus.Documents {
 		for _, x := range d.Crossings() {
 			switch {
 			case !v.reads("link/back-link", d):
@@ -189,11 +188,11 @@ func (v *verifier) links() []string {
 // citations is the count for a tree that has only selected rules.
 func (v *verifier) citations() []string {
 	rules := 0
-	for _, d := range v.local.Domains {
+	for _, d := range v.Corpus.Domains {
 		rules += len(d.Principles)
 	}
 	citations := 0
-	for ref := range v.local.References() {
+	for ref := range v.Corpus.References() {
 		if ref.Principle != nil && ref.IsCitation() && v.reads("reference/undefined", ref.From) {
 			citations++
 		}
@@ -204,7 +203,7 @@ func (v *verifier) citations() []string {
 func (v *verifier) numbersWithoutDomain() {
 	var paths []string
 	for _, d := range v.documents() {
-		if !d.Imported() && d != v.local.Matrix {
+		if d != v.Corpus.Matrix {
 			paths = append(paths, slices.Repeat([]string{d.Path}, len(d.WithoutDomain))...)
 		}
 	}
@@ -237,7 +236,7 @@ func (v *verifier) uncheckedParts() {
 func (v *verifier) skippedRules() {
 	var off, unselected []string
 	for _, rule := range v.Rules {
-		severity, isSet := v.local.Config.SeverityOf(rule.Name)
+		severity, isSet := v.Corpus.Config.SeverityOf(rule.Name)
 		switch {
 		case rule.Severity != diag.Error || rule.Stage != check.StageMain:
 		case (isSet && severity == diag.Off) || v.ignored[rule.Name]:
@@ -247,7 +246,7 @@ func (v *verifier) skippedRules() {
 		}
 	}
 	if len(off) > 0 {
-		v.add(someOf(off), "see “severity” and “ignores” in "+cmp.Or(v.local.Config.File, config.FileName))
+		v.add(someOf(off), "see “severity” and “ignores” in "+cmp.Or(v.Corpus.Config.File, config.FileName))
 	}
 	if len(unselected) > 0 {
 		v.add(someOf(unselected), "leave out --select and --ignore")

@@ -18,7 +18,7 @@ import (
 // formatUnreadFile reports files that rules depend on, and that exist but aren't read.
 func formatUnreadFile(p *check.Pass) {
 	c := p.Corpus
-	if !c.Local().UsesFormat() || c.Config.Plain {
+	if !c.UsesFormat() || c.Config.Plain {
 		return
 	}
 	misnamed := p.Forward()

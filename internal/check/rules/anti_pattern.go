@@ -24,7 +24,7 @@ func antiPatternUndefined(p *check.Pass, d *corpus.Document) {
 
 // registeringPhase returns the phase that will register the anti-patterns of a document, or nil.
 func registeringPhase(c *corpus.Corpus, d *corpus.Document) *corpus.RoadmapPhase {
-	registered := c.Local().AntiPatterns
+	registered := c.AntiPatterns
 	if len(registered) == 0 {
 		return nil
 	}

@@ -86,12 +86,12 @@ func mutualLinks(p *check.Pass) {
 	c := p.Corpus
 	var pairs []domainPair
 	links := map[domainPair][]corpus.Crossing{} // one for each two documents
-	for _, d := range p.Documents() {
+	for _, d := range p.Corpus.Documents {
 		seen := map[string]bool{}
 		for _, x := range d.Crossings() {
 			isSettled := c.DirectionOf(d, x.OwnerPath) != corpus.Unordered ||
 				c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil
-			if isSettled || seen[x.OwnerPath] || d.Kind == corpus.KindGuide || lacksSince(d) || lacksSince(x.Owner) {
+			if isSettled || seen[x.OwnerPath] || d.Kind == corpus.KindGuide || lacksSince(c, d) || lacksSince(c, x.Owner) {
 				continue
 			}
 			seen[x.OwnerPath] = true
@@ -124,11 +124,11 @@ func mutualLinks(p *check.Pass) {
 
 // lacksSince reports whether a document has no Since because of a mistake with its own finding: its cell is invalid,
 // or the manifest dates its domain but doesn't list the document. It is false for nil.
-func lacksSince(d *corpus.Document) bool {
+func lacksSince(c *corpus.Corpus, d *corpus.Document) bool {
 	if d == nil {
 		return false
 	}
-	if _, isDated := d.Namespace().SinceOf(d.Path); isDated {
+	if _, isDated := c.SinceOf(d.Path); isDated {
 		return false
 	}
 	if row := d.AgeRow(); row != nil {

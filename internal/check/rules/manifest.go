@@ -88,7 +88,7 @@ func frontMatterMismatch(
 }
 
 func manifestMissing(p *check.Pass) {
-	c := p.Corpus.Local()
+	c := p.Corpus
 	domains := c.FormatDomains()
 	m := c.ManifestDocument()
 	const consequence = "so atelier can't find every back-link"

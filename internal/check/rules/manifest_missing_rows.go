@@ -16,7 +16,7 @@ import (
 func isUnlisted(c *corpus.Corpus, d *corpus.Document) bool {
 	isGuide := d.Kind == corpus.KindGuide && !strings.EqualFold(path.Base(d.Path), "README.md")
 	mustBeListed := hasRules(d) || isGuide || d.Kind == corpus.KindCore
-	return mustBeListed && d.Row == nil && c.InCollection(d.Path) && !d.Imported()
+	return mustBeListed && d.Row == nil && c.InCollection(d.Path)
 }
 
 func manifestUnlistedDocument(p *check.Pass) {

@@ -94,7 +94,7 @@ func takenAnchors(p *check.Pass, d *corpus.Document) {
 
 // markdownDuplicateHeading reports equal headings, if a reference may mean either one.
 func markdownDuplicateHeading(p *check.Pass) {
-	for _, d := range p.Documents() {
+	for _, d := range p.Corpus.Documents {
 		citations := xslices.Filter(p.Corpus.ReferencesTo(d), func(ref *corpus.Reference) bool {
 			return ref.Anchor != "" && (ref.Kind == corpus.ToSection || d.Anchors.Repeats)
 		})

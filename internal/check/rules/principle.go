@@ -149,9 +149,9 @@ func principleMissingDocument(p *check.Pass) {
 	isOtherCore := map[*corpus.Document]bool{}
 	for _, d := range c.OtherCores() {
 		isOtherCore[d] = true
-		p.Report(secondCore(c.Local().Core, d))
+		p.Report(secondCore(c.Core, d))
 	}
-	for _, d := range p.Documents() {
+	for _, d := range p.Corpus.Documents {
 		switch {
 		case isOtherCore[d]:
 		case definesUnread(c, d):

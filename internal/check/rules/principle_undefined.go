@@ -172,7 +172,7 @@ func joinedCitations(p *check.Pass, d *corpus.Document) {
 
 // principleMissingDomain reports the first bare number of a file whose domain is unknown.
 func principleMissingDomain(p *check.Pass, d *corpus.Document) {
-	if len(d.WithoutDomain) == 0 || len(p.Corpus.Local().FormatDomains()) == 0 {
+	if len(d.WithoutDomain) == 0 || len(p.Corpus.FormatDomains()) == 0 {
 		return
 	}
 	m := d.WithoutDomain[0]

@@ -37,7 +37,7 @@ func withTiers() []*check.Rule {
 }
 
 // eachDocument makes a Corpus function from a function that checks one document. Unlike a Document
-// function, it also sees imported documents, and it can run in a later stage.
+// function, it can run in a later stage.
 func eachDocument(rule func(*check.Pass, *corpus.Document)) func(*check.Pass) {
 	return func(p *check.Pass) {
 		for _, d := range p.Corpus.Documents {

@@ -142,7 +142,7 @@ func (t *tableChecks) requires(d *corpus.Document, s *corpus.Schema) bool {
 		return false
 	}
 	isTrace := s.Columns[0].Type == corpus.OwnPrinciple
-	return !isTrace || (len(d.Domain.Principles) > 0 && t.corpus.Local().HasCores)
+	return !isTrace || (len(d.Domain.Principles) > 0 && t.corpus.HasCores)
 }
 
 func (t *tableChecks) missingTable(d *corpus.Document, s *corpus.Schema) {

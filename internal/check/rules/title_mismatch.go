@@ -97,7 +97,7 @@ func readTitles(p *check.Pass, d *corpus.Document) []*titleCitations {
 		file, def := citedDefinition(ref)
 		if sets[file] == nil {
 			sets[file] = &titleChecker{
-				definitionSet: definitionsAround(d.Namespace(), ref),
+				definitionSet: definitionsAround(p.Corpus, ref),
 				given:         given,
 				principles:    principles,
 			}

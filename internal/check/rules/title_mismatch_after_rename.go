@@ -59,7 +59,7 @@ func reportTitles(p *check.Pass) {
 		traced:    map[numbered]bool{},
 		oldTitles: map[numbered]map[string]bool{},
 	}
-	for _, d := range p.Documents() {
+	for _, d := range p.Corpus.Documents {
 		for _, citations := range readTitles(p, d) {
 			all = append(all, citations)
 			tally.add(citations)

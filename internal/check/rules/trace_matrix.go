@@ -17,7 +17,7 @@ import (
 // the missing row is reported instead.
 func traceMissing(p *check.Pass, d *corpus.Document) {
 	domain := d.Domain
-	if !p.Corpus.Local().HasCores || len(domain.Principles) == 0 || d.TraceTable != nil || domain.HasMatrixRows() {
+	if !p.Corpus.HasCores || len(domain.Principles) == 0 || d.TraceTable != nil || domain.HasMatrixRows() {
 		return
 	}
 	matrix := path.Join(p.Config.Matrix, corpus.MatrixFile)

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"atelier/internal/base/config"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 )
 
@@ -40,7 +39,7 @@ func Reads(cfg *config.Config, name string) bool {
 	if rest, found := strings.CutPrefix(name, GitHubFolder+"/"); found {
 		skipped = config.Hidden(rest) || cfg.Excluded(name)
 	}
-	return !skipped && !lockfile.Contains(name) && config.MatchDocument(cfg.Documents(), name)
+	return !skipped && config.MatchDocument(cfg.Documents(), name)
 }
 
 // UnreadReason is like [ExclusionReason], but allows the roadmap and the phase file to be in a hidden folder.
@@ -53,11 +52,7 @@ func UnreadReason(cfg *config.Config, name string) string {
 
 // ExclusionReason returns the reason why a path is neither read nor published, regardless
 // of collections, or "". For example, .notes/a.md is hidden, and node_modules/a/README.md is in a skipped folder.
-// The imported files in [lockfile.Dir] are an exception, because they are read although that folder is hidden.
 func ExclusionReason(cfg *config.Config, name string) string {
-	if lockfile.Contains(name) && !config.Hidden(lockfile.SourcePath(name)) {
-		return ""
-	}
 	if config.Hidden(name) {
 		return "it is hidden or in a hidden folder"
 	}

@@ -128,7 +128,7 @@ type renderer struct {
 func newRenderer(c *corpus.Corpus, state State) *renderer {
 	all := review.NewRuleSet(c).All()
 	r := &renderer{rules: all.InFormat(), detached: state.External && state.Corpus == ""}
-	r.editable = !r.detached && len(c.Local().FormatDomains()) > 0
+	r.editable = !r.detached && len(c.FormatDomains()) > 0
 	names := uniqueNames{}
 	r.adopted = listAdopted(all, names)
 	r.background = listBackground(c, names)

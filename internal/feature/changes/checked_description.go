@@ -2,14 +2,12 @@ package changes
 
 import (
 	"cmp"
-	"encoding/json"
 	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"atelier/internal/base/diag"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
@@ -33,8 +31,6 @@ type revision struct {
 	domains map[string]*corpus.Domain
 	// scopedDocuments has the documents that both revisions have, for each domain whose documents have their own paths.
 	scopedDocuments map[string][]string
-	// lock is nil unless both revisions import the same domains from the same commit.
-	lock *lockfile.Lock
 	// dated are the paths of the documents in domains that both manifests list, and that have a Since in the base.
 	dated []string
 }
@@ -70,10 +66,6 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 			}
 		}
 	}
-	if sameImport(before.Import, after.Import) {
-		base.lock = before.Import
-		current.lock = after.Import
-	}
 	return base, current
 }
 
@@ -91,10 +83,6 @@ func sharedDocuments(old, now *corpus.Domain) (paths []string) {
 	return paths
 }
 
-func sameImport(a, b *lockfile.Lock) bool {
-	return a != nil && b != nil && a.From == b.From && a.Revision == b.Revision && slices.Equal(a.Names(), b.Names())
-}
-
 // describeChecks returns what atelier checks in a revision.
 func describeChecks(r *revision) description {
 	d := description{
@@ -102,7 +90,6 @@ func describeChecks(r *revision) description {
 		"unchecked files":    r.uncheckedFiles(),
 		"manifest phases":    r.manifestPhases(),
 		"acknowledged links": r.acknowledgedLinks(),
-		"import source":      r.importSource(),
 		"agent tools":        r.agentTools(),
 	}
 	for name, domain := range r.domains {
@@ -110,7 +97,6 @@ func describeChecks(r *revision) description {
 	}
 	r.addSettings(d)
 	r.addIgnoreComments(d)
-	r.addLockFields(d)
 	return d
 }
 
@@ -119,9 +105,9 @@ var (
 	// exemptingSettings make atelier check more if they lose a value.
 	exemptingSettings = []string{"exceptions", "exclude", "ignores", "notCitations", "uncheckedLinks"}
 	// extendingSettings make atelier check more if they gain a value.
-	extendingSettings = []string{"import.domains", "site.repository"}
-	// unwatchedSettings don't affect the check, or are compared by their effect on domains and the lock file.
-	unwatchedSettings = []string{"import.from", "paths", "site"}
+	extendingSettings = []string{"site.repository"}
+	// unwatchedSettings don't affect the check, or are compared by their effect on domains.
+	unwatchedSettings = []string{"paths", "site"}
 )
 
 // addSettings adds one list for each key of the configuration file.
@@ -290,9 +276,8 @@ func (r *revision) addScopes(d description, name string, domain *corpus.Domain) 
 // scopeList returns the list for the globs of a subject. The document may declare them.
 func (r *revision) scopeList(subject string, document *corpus.Document, globs []string) *watchedList {
 	list := &watchedList{removed: "stops applying %s", place: rules.AtSetting(r.current.Config, "paths", "")}
-	// Findings in imported files are hidden, so those stay at the setting.
 	declared, _ := document.DeclaredPaths()
-	if slices.Equal(globs, declared) && !document.Imported() {
+	if slices.Equal(globs, declared) {
 		list.place = rules.AtFile(r.current, document.Path)
 	}
 	subject += " to "
@@ -305,28 +290,6 @@ func (r *revision) scopeList(subject string, document *corpus.Document, globs []
 		list.add(glob, subject+rules.InQuotes(glob), nil)
 	}
 	return list
-}
-
-// importSource lists where the imported copy is from. The setting can't tell, because it has a default.
-func (r *revision) importSource() *watchedList {
-	list := &watchedList{removed: "stops importing from %s", place: rules.AtSetting(r.current.Config, "import", "")}
-	if lock := r.corpus.Import; lock != nil {
-		list.add(lock.From, rules.InQuotes(lock.From), nil)
-	}
-	return list
-}
-
-// addLockFields adds one list for each top-level field of the lock file.
-func (r *revision) addLockFields(d description) {
-	const edits = "edits %s in the lock file, although the imported revision is the same"
-	var fields map[string]json.RawMessage
-	data, _ := json.Marshal(r.lock)   // it has only strings and numbers
-	_ = json.Unmarshal(data, &fields) // nil has no fields
-	for name, content := range fields {
-		list := &watchedList{added: edits, removed: edits, place: rules.AtFile(r.current, lockfile.Path)}
-		list.add(name+string(content), rules.InQuotes(name), nil)
-		d["lock file "+name] = list
-	}
 }
 
 // agentTools lists the tools whose files are compared with the principles.

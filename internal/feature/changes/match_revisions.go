@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"atelier/internal/base/fuzzy"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -145,8 +144,6 @@ func (c *comparison) renames() *strings.Replacer {
 		}
 	}
 	path := func(before, after string) {
-		before = lockfile.SourcePath(before)
-		after = lockfile.SourcePath(after) // as the text spells them
 		add(before, after)
 		_, was, nested := strings.Cut(before, "/")
 		_, is, nestedToo := strings.Cut(after, "/")
@@ -157,7 +154,7 @@ func (c *comparison) renames() *strings.Replacer {
 	for before, after := range c.documents.now {
 		path(strings.TrimSuffix(before.Path, ".md"), strings.TrimSuffix(after.Path, ".md"))
 		if before.Domain != nil && after.Domain != nil && !before.Domain.Selected() {
-			add(lockfile.SourcePath(before.Domain.Path), lockfile.SourcePath(after.Domain.Path))
+			add(before.Domain.Path, after.Domain.Path)
 			for _, mark := range []string{" P", "/P"} { // "messaging P6"
 				if before.Domain.Short != after.Domain.Short {
 					names = append(names, [2]string{before.Domain.Short + mark, after.Domain.Short + mark})

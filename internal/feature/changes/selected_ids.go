@@ -49,8 +49,8 @@ func qualifiedID(p *corpus.Principle) string { return p.Domain.Name + " " + p.ID
 
 // changeLostID reports the ids of selected rules that disappear, or that now name another rule.
 func changeLostID(p *check.Pass) {
-	before := p.Base.Corpus.Local()
-	after := p.Corpus.Local()
+	before := p.Base.Corpus
+	after := p.Corpus
 	successors := matchSelected(before, after).now
 	for _, old := range selectedRules(before) {
 		successor := successors[old]

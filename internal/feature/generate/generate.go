@@ -107,7 +107,7 @@ func Refresh(c *corpus.Corpus) []source.Change {
 	var edits []diag.Edit
 	for _, g := range generators {
 		for _, b := range genblock.Find(c, g.render) {
-			if b.ShouldRewrite() && !b.Document.Imported() {
+			if b.ShouldRewrite() {
 				edits = append(edits, b.Edit())
 			}
 		}

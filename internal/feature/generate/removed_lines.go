@@ -9,7 +9,6 @@ import (
 	"strings"
 	"unicode"
 
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -40,7 +39,7 @@ func RemovedLines(changes []source.Change, origins ...Origin) []Line {
 	var lines []Line
 	var texts []string
 	for _, c := range changes {
-		if bytes.Contains(c.Old, []byte("atelier:begin")) && !lockfile.Contains(c.Path) {
+		if bytes.Contains(c.Old, []byte("atelier:begin")) {
 			lines = append(lines, blockLines(c.Path, c.Old)...)
 		}
 		if bytes.Contains(c.New, []byte("atelier:begin")) && !c.Delete {

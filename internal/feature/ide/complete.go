@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/filetree"
@@ -56,7 +55,7 @@ func Complete(c *corpus.Corpus, d *corpus.Document, offset int) ([]Completion, s
 		for _, a := range c.AntiPatterns {
 			x.add(a.ID, Completion{a.ID, a.Summary, ID})
 		}
-		x.addPaths(lockfile.SourcePath)
+		x.addPaths(path.Clean)
 	default:
 		x.typed = openWord.FindString(line)
 		x.addNames()

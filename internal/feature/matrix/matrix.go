@@ -75,7 +75,7 @@ func Needs(c *corpus.Corpus, name string) bool {
 // In a corpus without core principles, they need no traces.
 func GeneratedDomains(c *corpus.Corpus) []*corpus.Domain {
 	return xslices.Filter(collection(c, false), func(d *corpus.Domain) bool {
-		return !d.HasMatrixRows() && (d.HasTraces() || !c.Local().HasCores)
+		return !d.HasMatrixRows() && (d.HasTraces() || !c.HasCores)
 	})
 }
 

@@ -14,7 +14,6 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
-	"atelier/internal/base/lockfile"
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -118,23 +117,21 @@ func NewPlan(c *corpus.Corpus, files fs.FS, plain []corpus.PlainPath, operations
 			return nil, err
 		}
 	}
-	p.eachDocument(p.rewriteReferences)
+	for _, d := range c.Documents {
+		p.rewriteReferences(d)
+	}
 	p.rewriteListedPaths(plain)
 	p.rewriteNavigation()
 	p.findNewAnchors() // a citation in a heading is part of its anchor
-	p.eachDocument(p.rewriteFragments)
+	for _, d := range c.Documents {
+		p.rewriteFragments(d)
+	}
 	if len(p.damaged) > 0 {
 		const reason = "nothing was written, because replacing this text would delete or break its markup; " +
 			"edit it first"
 		return nil, &BlockedError{reason, p.damaged}
 	}
 	p.Changes = p.changes()
-	for _, change := range p.Changes {
-		if lockfile.Contains(change.Path) {
-			return nil, fmt.Errorf("%s is imported; make this change in its source, then run atelier import --update",
-				change.Path)
-		}
-	}
 	return p, nil
 }
 
@@ -161,15 +158,6 @@ func (p *Plan) ResizedDomains() []string { return p.resized }
 
 // Deletes reports whether the plan deletes the text at which a finding starts.
 func (p *Plan) Deletes(d *diag.Diagnostic) bool { return p.isDeleted(d.File, d.Span.Start) }
-
-// eachDocument visits the documents that a plan may edit.
-func (p *Plan) eachDocument(visit func(*corpus.Document)) {
-	for _, s := range p.corpus.Documents {
-		if !s.Imported() {
-			visit(s)
-		}
-	}
-}
 
 func (p *Plan) summarize(format string, args ...any) {
 	p.Summary = strings.TrimPrefix(p.Summary+"\n"+fmt.Sprintf(format, args...), "\n")

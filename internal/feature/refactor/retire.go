@@ -20,11 +20,7 @@ func Retire(name, why, into string) Operation {
 		c := p.corpus
 		row := corpus.FormerName{Why: plaintext.OneLine(plaintext.SafeLine(why))}
 		old, err := p.findPrinciple(name)
-		switch {
-		case old != nil && old.Document.Imported():
-			return fmt.Errorf("%s is imported; retire it in its source, or add an exception to atelier.yaml",
-				old.Name())
-		case row.Why == "":
+		if row.Why == "" {
 			return errors.New("say why the principle is retired, as in --why \"P4 covers it\"")
 		}
 		if old != nil {
@@ -123,14 +119,14 @@ func (p *Plan) retire(old, successor *corpus.Principle) error {
 
 // citationsOf lists the citations of a principle that aren't deleted and pass a filter, which may be nil.
 func (p *Plan) citationsOf(principle *corpus.Principle, filter func(*corpus.Reference) bool) (places []Place) {
-	p.eachDocument(func(d *corpus.Document) {
+	for _, d := range p.corpus.Documents {
 		for _, ref := range writtenReferences(d) {
 			cites := ref.Principle == principle || linkedPrinciple(ref) == principle
 			if cites && !p.isDeleted(d.File, ref.Span.Start) && (filter == nil || filter(ref)) {
 				places = append(places, excerptAt(d.File, ref.Span.Start))
 			}
 		}
-	})
+	}
 	return slices.Compact(places)
 }
 
@@ -139,7 +135,9 @@ func (p *Plan) merge(old, successor *corpus.Principle) error {
 		const reason = " starts or ends a range, which would get another meaning; list its principles one by one"
 		return &BlockedError{old.Name() + reason, places}
 	}
-	p.eachDocument(func(d *corpus.Document) { p.removeRepeats(d, old, successor) })
+	for _, d := range p.corpus.Documents {
+		p.removeRepeats(d, old, successor)
+	}
 	return nil
 }
 

@@ -29,9 +29,9 @@ func (p *Plan) Verify(after *corpus.Corpus) error {
 		}
 	}
 	broken := p.lostListings(after)
-	p.eachDocument(func(d *corpus.Document) {
+	for _, d := range p.corpus.Documents {
 		broken = append(broken, p.brokenReferences(d, after.Document(p.newPath(d.Path)))...)
-	})
+	}
 	if len(broken) > 0 {
 		const reason = "nothing was written, because these references would lose their targets; edit them first"
 		return &BlockedError{reason, broken}

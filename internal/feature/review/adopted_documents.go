@@ -41,7 +41,7 @@ func (at Location) withLinks(text *parse.Document, links map[string]*corpus.Refe
 		case ref == nil:
 			return "", false
 		case at.Detached, ref.Status != corpus.Resolved && ref.Target == nil:
-			return ref.OmittedURL, true
+			return "", true
 		}
 		return ref.LinkTo(destination(path.Join(at.Project, at.Corpus, ref.Path))), true
 	})

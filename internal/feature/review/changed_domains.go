@@ -62,7 +62,7 @@ var unreviewedFiles = []string{
 	"**/{proto,protobuf,generated,__generated__}/**/*.{ts,js,py}",
 	"**/{down,*.down,*_down}.sql",
 	"**/{CHANGELOG,ChangeLog,CHANGES,HISTORY}*",
-	"**/.atelier/{imported,rules}/**",
+	"**/.atelier/rules/**",
 	"**/{.atelier/agents.json,.atelier-baseline.json,atelier-review/SKILL.md,atelier-*.instructions.md,atelier-*.mdc}",
 	"**/{packages.lock.json,.terraform.lock.hcl,Package.resolved,*.lockfile,*.lockb,pylock.toml}",
 }

@@ -29,9 +29,6 @@ func Domain(c *corpus.Corpus, name, title string, principles []string) (source.C
 				"use -C with that folder, or else name a path outside it, such as rules/%s", other, path.Base(folder))
 		}
 	}
-	if d := c.DomainByName(path.Base(folder)); d != nil && d.First.Imported() {
-		return source.Change{}, fmt.Errorf("the domain %s is imported; choose another name for your own rules", d.Name)
-	}
 	if d := c.DomainByName(path.Base(folder)); d.Selected() {
 		return source.Change{}, fmt.Errorf("the domain %s already exists in %s; choose another name",
 			d.Name, d.First.Path)
@@ -99,7 +96,7 @@ func firstCollection(c *corpus.Corpus) string {
 		return "domains"
 	}
 	base, _ := doublestar.SplitPattern(c.Config.Collections[0])
-	if base == "." && (c.Import != nil || c.Config.Plain) && c.Local().Core == nil {
+	if base == "." && c.Config.Plain && c.Core == nil {
 		return "principles" // a folder named "domains" would give a role to files such as ROADMAP.md
 	}
 	if base == "." && c.Core != nil { // each Markdown file is a document

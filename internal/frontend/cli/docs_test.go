@@ -40,7 +40,7 @@ func TestDocs(t *testing.T) {
 		followed++
 		t.Run(filepath.Base(page), func(t *testing.T) {
 			home := t.TempDir()
-			if strings.Contains(string(text), "--from ../atelier") {
+			if strings.Contains(string(text), "-C ../atelier") {
 				cloneRepository(&docReader{t, home, filepath.Join(home, "../atelier")})
 			}
 			reader := &docReader{t, home, home}

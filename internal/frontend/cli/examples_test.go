@@ -66,9 +66,6 @@ func runExample(t *testing.T, repository, line string) {
 	}
 	dir := t.TempDir()
 	t.Chdir(dir)
-	if args[0] == "import" {
-		dir = "../standards" // the source, for a service without principles
-	}
 	if line != "atelier init" {
 		if err := os.CopyFS(dir, os.DirFS(repository)); err != nil {
 			t.Fatal(err)
@@ -77,8 +74,6 @@ func runExample(t *testing.T, repository, line string) {
 	switch {
 	case args[0] == "serve" || args[0] == "lsp":
 		args = append(args, "--help") // servers have their own tests, so only the flags are checked
-	case strings.Contains(line, "import --update"):
-		output(t, "import", "--from", dir, "api")
 	case strings.Contains(line, "baseline prune"):
 		output(t, "baseline", "write")
 	case args[0] == "rename" || args[0] == "retire" || strings.Contains(line, "new principle"):

@@ -53,7 +53,7 @@ a folder with Markdown files.`,
 	addGroup(root, "Check", newCheck(a), newBaseline(a), newRules(a), newConfig(a), newPhase(a), newLSP(a))
 	addGroup(root, "Publish", newBuild(a), newServe(a), newModel(a))
 	addGroup(root, "Review", newReview(a), newExplain(a), newDiff(a), newAgents(a))
-	addGroup(root, "Write", newInit(a), newImport(a), newAdopt(a), newNew(a), newRename(a), newRetire(a), newMatrix(a))
+	addGroup(root, "Write", newInit(a), newAdopt(a), newNew(a), newRename(a), newRetire(a), newMatrix(a))
 	root.AddCommand(newVersion(a))
 	root.SetOut(env.stdout) // the completion commands keep the writer that is set now
 	root.SetHelpCommand(newHelp())

@@ -8,7 +8,6 @@ import (
 	"go.lsp.dev/protocol"
 
 	"atelier/internal/base/xslices"
-	"atelier/internal/workspace"
 )
 
 func TestDefinitionAndHover(t *testing.T) {
@@ -50,29 +49,6 @@ func TestGuideAndCoreOutsideOfDomains(t *testing.T) {
 	e.wantText(e.hover(guide, "Net P"), "Every wait ends.")
 	references := call[[]protocol.Location](e, "textDocument/references", e.at(net, "P1. Wa"))
 	e.want(xslices.Map(references, e.describe), guide+":7 Net P1")
-}
-
-func TestImportedPrinciples(t *testing.T) {
-	e := startEditor(t, t.TempDir())
-	e.write("README.md", "# Service\n")
-	w, err := workspace.Open(workspace.Options{Dir: e.dir})
-	must(t, err)
-	defer w.Close()
-	plan, err := w.PlanImport(t.Context(), workspace.ImportOptions{From: sampleFolder(t), Domains: []string{"net"}})
-	must(t, err)
-	must(t, w.ApplyImport(t.Context(), plan))
-	const imported = ".atelier/imported/" + net
-	e.set(jobs, "# Jobs\n\n### P1. Jobs End\nCalls follow net P1.\n")
-	definition := call[protocol.Location](e, "textDocument/definition", e.at(jobs, "net P"))
-	e.want([]string{e.describe(definition)}, imported+":5 P1. Waits are Bounded")
-	e.wantText(e.hover(jobs, "net P"), "Every wait ends.")
-
-	e.set(imported, e.text(imported)) // the copy isn't a corpus of its own
-	references := call[[]protocol.Location](e, "textDocument/references", e.at(imported, "P1. Wa"))
-	e.wantText(fmt.Sprint(xslices.Map(references, e.describe)), jobs+":4 net P1")
-	e.close(jobs)
-	e.awaitCheck()
-	e.want(e.findings())
 }
 
 func TestReferences(t *testing.T) {
