@@ -32,7 +32,6 @@ site:
         - docs/check.md
         - docs/ci.md
         - docs/editors.md
-        - docs/own-principles.md
         - docs/bundled-corpus.md
         - docs/traces.md
         - docs/rename.md

@@ -84,10 +84,9 @@ func (d *Document) mostCitingColumn(t *Table) int {
 // citationWeight is 2 for a cell that seems to cite a principle, and 1 if it cites only core principles.
 func (d *Document) citationWeight(cell *parse.Block) int {
 	weight := 0
-	citesRules := len(d.corpus.Config.Principles) > 0 // by their ids
 	for _, m := range cell.Mentions {
 		isNumber := m.Kind == parse.PrincipleMention && m.Phase != parse.CertainPhase
-		if isNumber || m.Principle > 0 || (citesRules && m.Kind == parse.IDMention) {
+		if isNumber || m.Principle > 0 {
 			return 2
 		}
 		if m.Kind == parse.CoreMention {

@@ -134,9 +134,9 @@ func (r *Reference) NamesDocument() bool {
 	return r.Target != nil && r.Principle == nil && r.Core == nil && r.Kind != ToID && r.Kind != ToAntiPattern
 }
 
-// Citations returns the references to a principle. A link to a selected rule is one.
+// Citations returns the references to a principle.
 func (c *Corpus) Citations(p *Principle) []*Reference {
-	return xslices.Filter(c.Backlinks(p.Document), func(ref *Reference) bool { return ref.CitedPrinciple() == p })
+	return xslices.Filter(c.Backlinks(p.Document), func(ref *Reference) bool { return ref.Principle == p })
 }
 
 // CoreCitations returns the references to a core principle.

@@ -134,7 +134,7 @@ func (r *resolver) rowDomains(row *parse.Row) (named []*scope) {
 // calledScope returns the context of the domain that a range of text names, or nil.
 func (r *resolver) calledScope(prose *parse.Prose, start, end int) *scope {
 	d := r.c.DomainCalled(prose.Text[start:end])
-	if d == nil || d.Selected() {
+	if d == nil {
 		return nil
 	}
 	return &scope{domain: d, context: prose.Span(start, end)}

@@ -60,7 +60,7 @@ func (c *Corpus) mayBeCore(d *Document) bool {
 	cfg := c.Config
 	onlyCites := filetree.InFolder(d.Path, cfg.Matrix) || filetree.InFolder(d.Path, cfg.Review) ||
 		d.Path == cfg.Manifest || d.Path == cfg.Roadmap
-	return d.Published() && d.hidden != Unlisted && !onlyCites && !c.hasSelector(d.Path)
+	return d.Published() && d.hidden != Unlisted && !onlyCites
 }
 
 // tracesToCores reports whether a document names a core principle in the principles of a domain or in the matrix.

@@ -56,10 +56,8 @@ type Corpus struct {
 	// FormerNames are the rows of the manifest that record renames and retirements.
 	FormerNames []*FormerName
 
-	otherCores        []*Document          // see [Corpus.OtherCores]
-	selectionProblems []*diag.Diagnostic   // of the setting "principles"
-	leftOut           map[string]*Document // see [Corpus.LeftOutOf]
-	inverse           func() *reverseIndex // of Documents
+	otherCores []*Document          // see [Corpus.OtherCores]
+	inverse    func() *reverseIndex // of Documents
 	nameIndex
 	fileIndex
 }
@@ -71,7 +69,6 @@ type nameIndex struct {
 	named        map[string]string    // name -> folder, for domains that are only referenced
 	sameName     map[string][]*Domain // by name, and by the last part of the name
 	called       domainNames
-	selected     selectedIndex
 	antiByID     map[string]*AntiPattern
 	antiByName   map[string]string // anti-pattern ids by the part after the domain
 	antiPrefixes map[string]bool   // the first words of the ids of anti-patterns
@@ -99,48 +96,34 @@ type fileIndex struct {
 	skippedAnchors *sync.Map              // [Corpus.anchorsOfSkipped]
 }
 
-// A Domain is a folder with a document that defines principles, or a group of selected rules.
+// A Domain is a folder with a document that defines principles.
 type Domain struct {
 	// Name is the folder's path within its collection, and Short is its last element.
 	Name, Short string
-	// Path is the domain's folder, and Collection is the collection's folder. If the rules are selected
-	// from one file, Path is that file's path without the extension.
+	// Path is the domain's folder, and Collection is the collection's folder.
 	Path, Collection string
 	First            *Document
 	// Documents starts with First. The rest are sorted by manifest row, then by path.
 	Documents  []*Document
 	Principles []*Principle
 	byNumber   map[int]*Principle
-	// Selectors say how its rules were selected. Their files are paths, not globs.
-	Selectors []config.Selector
-	byID      map[string]*Principle // selected rules, in lowercase
 }
 
-// Title returns the domain's heading: "Messaging" for "Messaging — First Principles". It is the name if no
-// document has a title for the whole domain.
+// Title returns the domain's heading: "Messaging" for "Messaging — First Principles". Without one, it is the name.
 func (d *Domain) Title() string {
-	if d.Selected() && !d.IsOneDocument() {
-		return d.Name
-	}
 	title, _, _ := strings.Cut(d.First.Title, " — ")
 	return cmp.Or(title, d.Name)
 }
 
-// Selected reports whether the setting "principles" selects the domain's rules. It is false for nil.
-func (d *Domain) Selected() bool { return d != nil && len(d.Selectors) > 0 }
-
-// Principle returns the principle with that P number, or nil. Selected rules have no such numbers.
+// Principle returns the principle with that P number, or nil.
 func (d *Domain) Principle(number int) *Principle { return d.byNumber[number] }
 
-// A Principle is a P-rule or a selected rule. The Number of a selected rule is its position in its domain.
+// A Principle is a P-rule.
 type Principle struct {
 	Domain *Domain
 	// Document is the document that defines it.
 	Document *Document
 	*parse.Definition
-	// Introduction is the text before the list or table of a selected rule, such as "Never do this:". It can reverse
-	// the meaning of the title, as the [Principle.Caption] can, so show both with the title. It may be the zero value.
-	Introduction parse.Lead
 	// Trace is the row that gives the order of its core principles and the reason: its row in the trace table, or
 	// else the first of MatrixRows. It is nil if there is neither.
 	Trace *Trace
@@ -148,29 +131,13 @@ type Principle struct {
 	MatrixRows []*Trace
 	// InProse lists the core principles that its text says it derives from.
 	InProse []int
-	// Form is the value of "each" that selected the rule, such as "h2" or "item", or else "".
-	Form string
-	// HasWrittenID means that the author gave a selected rule its id. Other ids change with the title.
-	HasWrittenID bool
-	idIsName     bool // no other domain has the id, and it has a prefix
-	// paths are the globs of a selected rule's entry, or else those of its document.
-	paths []string
 }
 
 // IsDuplicate reports whether an earlier principle of the domain has the same number.
-func (p *Principle) IsDuplicate() bool {
-	return !p.Domain.Selected() && p.Domain.Principle(p.Number) != p
-}
+func (p *Principle) IsDuplicate() bool { return p.Domain.Principle(p.Number) != p }
 
 // Lead returns the part of the principle's text that summarizes it. See [parse.Document.Lead].
-func (p *Principle) Lead() parse.Lead {
-	lead := p.Document.LeadOf(p.Definition)
-	titleIsInText := p.Statement.Contains(p.TitleSpan.Start) && p.TitleSpan.Len() > 0
-	if lead.Text == "" && p.Domain.Selected() && !titleIsInText {
-		return p.Document.ShortLead(p.Statement)
-	}
-	return lead
-}
+func (p *Principle) Lead() parse.Lead { return p.Document.Lead(p.Statement) }
 
 // Reason returns what the text says in parentheses after a core principle, or "".
 func (p *Principle) Reason(core int) string {
@@ -185,16 +152,11 @@ func (p *Principle) Reason(core int) string {
 	return ""
 }
 
-// ID returns the id of the principle within its domain, such as "P4", "SEC-001", or "use-tls".
+// ID returns the id of the principle within its domain, such as "P4".
 func (p *Principle) ID() string { return p.Definition.ID }
 
-// Name returns the name of the principle in any document, "messaging P4" or "SEC-001".
-func (p *Principle) Name() string {
-	if p.idIsName {
-		return p.ID()
-	}
-	return p.Domain.Short + " " + p.ID()
-}
+// Name returns the name of the principle in any document, "messaging P4".
+func (p *Principle) Name() string { return p.Domain.Short + " " + p.ID() }
 
 // Anchor returns the short anchor of the principle's heading, "p4".
 func (p *Principle) Anchor() string { return strings.ToLower(p.ID()) }
@@ -374,7 +336,6 @@ func (c *Corpus) Problems() []*diag.Diagnostic {
 		out = append(out, d.Problems...)
 	}
 	out = append(out, c.tree.Problems...)
-	out = append(out, c.selectionProblems...)
 	diag.Sort(out)
 	return out
 }
@@ -382,24 +343,13 @@ func (c *Corpus) Problems() []*diag.Diagnostic {
 // HasDomains reports whether the tree has principles. Otherwise, it is plain Markdown.
 func (c *Corpus) HasDomains() bool { return c.Core != nil || len(c.Domains) > 0 }
 
-// UsesFormat reports whether the tree has principles in atelier's own format. Other trees are checked as plain
-// Markdown, also if they select rules.
-func (c *Corpus) UsesFormat() bool {
-	return c.Core != nil || slices.ContainsFunc(c.Domains, func(d *Domain) bool { return !d.Selected() })
-}
-
 // IsStrict reports whether the conventions of the format apply to a file. They don't in a tree without principles
-// in that format. They also don't apply to a page that no setting names, which may be written for another tool.
-func (c *Corpus) IsStrict(name string) bool { return c.UsesFormat() && !c.IsOtherPage(name) }
+// or to a page that no setting names, which may be written for another tool.
+func (c *Corpus) IsStrict(name string) bool { return c.HasDomains() && !c.IsOtherPage(name) }
 
 // IsOtherPage reports whether a file is a page that is read only because every Markdown file is.
 func (c *Corpus) IsOtherPage(name string) bool {
 	d := c.byPath[name]
 	isPage := d != nil && d.Kind == KindPage
 	return isPage && !config.MatchDocument(c.Config.NamedDocuments(), name)
-}
-
-// FormatDomains returns the domains that have atelier's own format.
-func (c *Corpus) FormatDomains() []*Domain {
-	return xslices.Filter(c.Domains, func(d *Domain) bool { return !d.Selected() })
 }

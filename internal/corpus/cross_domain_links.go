@@ -39,9 +39,9 @@ func (d *Document) Crossings() []Crossing {
 		switch {
 		case x.Owner == nil:
 			x.Folder = c.domainFolderAround(x.OwnerPath)
-		case x.Owner.InFormatDomain():
+		case x.Owner.Domain != nil:
 			x.Folder = x.Owner.Domain.Path
-		case x.Owner.isDatedGuide() && d.InFormatDomain():
+		case x.Owner.isDatedGuide() && d.Domain != nil:
 			x.Folder = x.OwnerPath
 		}
 		if x.Folder != "" && x.Folder != from {
@@ -94,7 +94,7 @@ func (c *Corpus) DirectionOf(from *Document, to string) Direction {
 // inNewestDomain reports whether the current milestone delivers the domain of a document, and the manifest doesn't
 // list it yet. It is false for nil.
 func (c *Corpus) inNewestDomain(d *Document) bool {
-	return d != nil && d.InFormatDomain() && !c.Manifest.listsDomainAt(d.Domain.Path) && c.IsNewWork(d.Domain.First)
+	return d != nil && d.Domain != nil && !c.Manifest.listsDomainAt(d.Domain.Path) && c.IsNewWork(d.Domain.First)
 }
 
 // SinceOf returns the Since of a written or planned document, if it has one. Until the manifest lists new work, that
@@ -140,10 +140,10 @@ func (d *Document) AgeRow() *ManifestRow {
 }
 
 // FolderOf returns the folder of a document's domain or of the core document. It returns "" for
-// other documents and for selected rules, whose links have no direction.
+// other documents, whose links have no direction.
 func (c *Corpus) FolderOf(d *Document) string {
 	switch {
-	case d.InFormatDomain():
+	case d.Domain != nil:
 		return d.Domain.Path
 	case d == c.Core:
 		return path.Dir(d.Path)

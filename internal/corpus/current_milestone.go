@@ -43,7 +43,7 @@ func (c *Corpus) readCurrentMilestone() milestone {
 // IsNewWork reports whether the current milestone delivers a document, a folder above it, or its domain.
 func (c *Corpus) IsNewWork(d *Document) bool {
 	delivers := c.milestone().delivers
-	return nearest(delivers, d.Path) || (d.InFormatDomain() && delivers[d.Domain.First.Path])
+	return nearest(delivers, d.Path) || (d.Domain != nil && delivers[d.Domain.First.Path])
 }
 
 // PhaseThatAdds returns the incomplete phase of the current milestone that will add a document to an index, which is

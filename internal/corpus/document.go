@@ -3,8 +3,10 @@ package corpus
 import (
 	"slices"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/xslices"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/parse"
 )
 
@@ -21,11 +23,6 @@ type Document struct {
 	Domain *Domain
 	// Row is its row in the manifest, or nil.
 	Row *ManifestRow
-
-	// Selected are the rules that the setting "principles" selects in it, sorted by offset.
-	Selected []*Principle
-	// LeftOut are the rules that the setting would select if the document were in force. See [Document.Status].
-	LeftOut []*parse.Candidate
 
 	// SchemaTables match a schema. NearTables might, if their first column had the right name.
 	SchemaTables, NearTables []*Table
@@ -53,18 +50,13 @@ type Document struct {
 	hidden Visibility // only [Corpus.Hiding] sets it
 	// titles lists the titles of its principles. For a duplicate number, the first one counts.
 	titles    []title
-	byAnchor  map[string]*Principle // the selected rules; "" is the whole file
-	byMention []*Reference          // indexed like Mentions
+	byMention []*Reference // indexed like Mentions
 	byLink    map[*parse.Link]*Reference
 	asDomain  *Domain // see [Corpus.CoreDomain]
 
 	// These tables are recognized by their rows.
 	traceTables, antiPatternTables map[*parse.Table]*Table
 }
-
-// InFormatDomain reports whether the document belongs to a domain in atelier's own format. A document with
-// selected rules has a domain too, but is otherwise an ordinary page.
-func (d *Document) InFormatDomain() bool { return d.Domain != nil && !d.Domain.Selected() }
 
 // Applied returns the primary principles of the document's derivation header.
 func (d *Document) Applied() []*Principle {
@@ -160,4 +152,13 @@ func (d *Document) HeadingWithAnchor(id string) *parse.Section {
 		return d.Sections[i]
 	}
 	return nil
+}
+
+// IsOrdinaryPage reports whether the path of a document rules out that it has principles, violations, or ids. Unlike
+// its kind, this also holds for a document that couldn't be read.
+func (d *Document) IsOrdinaryPage() bool {
+	cfg := d.corpus.Config
+	mayHaveRules := d.Domain != nil || config.DomainOf(d.Path) != "" || (!cfg.Plain && d.corpus.inCollection(d.Path))
+	inGeneratedFolder := filetree.InFolder(d.Path, cfg.Review) || filetree.InFolder(d.Path, cfg.Matrix)
+	return d.Kind == KindPage && !mayHaveRules && !inGeneratedFolder
 }

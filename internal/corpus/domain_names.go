@@ -39,13 +39,11 @@ func (c *Corpus) indexDomainNames() {
 		}
 		add(names.byFolder, nameKey(d.Path), d)
 		names.longest = max(names.longest, len(d.Name))
-		if !d.Selected() {
-			add(names.byTitle, nameKey(d.Title()), d)
-			for _, def := range d.First.Principles {
-				add(names.byPrinciple, def.Title, d)
-			}
-			names.longest = max(names.longest, len(strings.ReplaceAll(d.Title(), "/", " / ")))
+		add(names.byTitle, nameKey(d.Title()), d)
+		for _, def := range d.First.Principles {
+			add(names.byPrinciple, def.Title, d)
 		}
+		names.longest = max(names.longest, len(strings.ReplaceAll(d.Title(), "/", " / ")))
 	}
 	names.longest = min(names.longest, contextBytes)
 	c.called = names

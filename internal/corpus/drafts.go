@@ -48,7 +48,7 @@ func (d *Document) frontMatterHas(key, value string) bool {
 var (
 	// plusBlock matches front matter between "+++" lines, which GitHub shows as text.
 	plusBlock = regexp.MustCompile(`\A\+\+\+[ \t]*\n(?s:.*?)\n[ \t]*\+\+\+`)
-	draftLine = regexp.MustCompile(`(?mi)^[ \t"']*(?:draft[ \t"']*[:=][ \t"']*true|published[ \t"']*[:=][ \t"']*false)\b`)
+	draftLine = regexp.MustCompile(`(?mi)^[ \t"']*(?:draft[ \t"':=]+true|published[ \t"':=]+false)\b`)
 )
 
 // isDraft also searches front matter that has a mistake or isn't YAML, because neither must publish a draft.
@@ -59,23 +59,6 @@ func (d *Document) isDraft() bool {
 		isMarked = draftLine.MatchString(cmp.Or(d.File.Slice(d.Front.Span), plusBlock.FindString(d.File.Text)))
 	}
 	return isMarked || strings.Contains("/"+d.Path, "/_drafts/")
-}
-
-// Status returns the status that the document states. A draft of the site has the stage "draft".
-//
-// The setting "principles" selects no rules in a document that isn't in force, so no domain has such a document.
-func (d *Document) Status() parse.Status {
-	status := d.WrittenStatus()
-	if status.InForce() && d.Visibility() == Draft {
-		return parse.Status{Text: "Draft", Stage: "draft"}
-	}
-	return status
-}
-
-// LeavesOut reports whether a path has no rules because its document isn't in force.
-func (c *Corpus) LeavesOut(name string) bool {
-	d := c.Document(name)
-	return d != nil && len(d.LeftOut) > 0
 }
 
 // Hiding connects the documents again for a site. hidden returns [Draft] or [Unlisted] for the documents to hide, and
@@ -100,7 +83,6 @@ func (c *Corpus) Hiding(hidden func(*Document) Visibility, changes []source.Chan
 		d.hidden = hidden(d)
 	}
 	out.findDomains()
-	out.selectPrinciples()
 	out.defineNames()
 	_ = out.resolveReferences(context.Background()) // it fails only if its context ends
 	out.dropHidden()

@@ -160,7 +160,7 @@ func (c *Corpus) NameOf(p *Principle) Name {
 // PrincipleNamed returns the principle that currently has a name, or nil.
 func (c *Corpus) PrincipleNamed(n Name) *Principle {
 	if d := c.DomainByName(n.Domain); d != nil && n.Kind == PrincipleName {
-		return cmp.Or(d.byID[strings.ToLower(n.ID)], d.Principle(n.Number()))
+		return d.Principle(n.Number())
 	}
 	return nil
 }

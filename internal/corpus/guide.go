@@ -31,7 +31,7 @@ func (c *Corpus) GuideName(guide *Document) string {
 func (c *Corpus) isGuide(d *Document) bool {
 	folder := c.collectionFolder(d.Path)
 	isIndex := path.Dir(d.Path) == folder && source.IndexName(d.Path) != ""
-	return folder != "" && !isIndex && c.UsesFormat() && !c.hasSelector(d.Path)
+	return folder != "" && !isIndex && c.HasDomains()
 }
 
 // collectionFolder returns the folder of the collection that contains a path. It returns "" outside of collections,

@@ -101,11 +101,10 @@ func (c *Corpus) defineNames() {
 	c.orderDomains()
 	c.readRegisters()
 	c.sortEntries()
-	for _, d := range c.FormatDomains() {
+	for _, d := range c.Domains {
 		d.readPrinciples()
 	}
 	c.HasCores = c.usesCores()
-	c.indexSelected()
 	if manifest := c.ManifestDocument(); manifest != nil {
 		c.readFormerNames(manifest)
 	}
@@ -114,7 +113,7 @@ func (c *Corpus) defineNames() {
 
 // findRoots lets the top-level folders with principles start a path reference, if no collection names them.
 func (c *Corpus) findRoots() {
-	if !c.UsesFormat() {
+	if !c.HasDomains() {
 		c.roots = nil // review/ and matrix/ can be folders of another project
 	}
 	certain := func(first *Document) {
@@ -122,7 +121,7 @@ func (c *Corpus) findRoots() {
 			c.roots = append(c.roots, root)
 		}
 	}
-	for _, d := range c.FormatDomains() {
+	for _, d := range c.Domains {
 		certain(d.First)
 	}
 	if c.Core != nil {
@@ -145,7 +144,7 @@ func (c *Corpus) findTopFolders() {
 func (c *Corpus) usesCores() bool {
 	namesCores := func(p *Principle) bool { return len(p.InProse) > 0 }
 	inMatrix := c.Matrix != nil && c.Matrix.TraceTable != nil
-	return c.Core != nil || slices.ContainsFunc(c.FormatDomains(), func(d *Domain) bool {
+	return c.Core != nil || slices.ContainsFunc(c.Domains, func(d *Domain) bool {
 		return inMatrix || d.First.TraceTable != nil || slices.ContainsFunc(d.Principles, namesCores)
 	})
 }

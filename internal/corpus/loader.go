@@ -56,7 +56,6 @@ func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Cor
 
 	c := newCorpus(t, cfg, documents)
 	c.findDomains()
-	c.selectPrinciples()
 	c.defineNames()
 	if err := c.resolveReferences(ctx); err != nil {
 		return nil, err

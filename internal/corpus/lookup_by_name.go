@@ -28,7 +28,7 @@ type LookupResult struct {
 func (c *Corpus) Lookup(name string) (LookupResult, error) {
 	name = plaintext.OneLine(strings.ReplaceAll(name, "`", ""))
 	name = strings.Trim(strings.TrimPrefix(name, "./"), "/")
-	lookups := []func(string) (LookupResult, error){c.lookupSelected, c.lookupCore, c.lookupPrinciple, c.lookupID}
+	lookups := []func(string) (LookupResult, error){c.lookupCore, c.lookupPrinciple, c.lookupID}
 	for _, look := range lookups {
 		if found, err := look(name); err != nil || found != (LookupResult{}) {
 			return found, err
@@ -48,9 +48,6 @@ func (c *Corpus) Lookup(name string) (LookupResult, error) {
 		return LookupResult{Document: d.First}, nil
 	}
 	document, err := c.lookupDocument(name)
-	if document == nil && err == nil {
-		err = c.missingSelectedError(name)
-	}
 	return LookupResult{Document: document}, err
 }
 
@@ -110,9 +107,6 @@ func (c *Corpus) lookupPrinciple(name string) (LookupResult, error) {
 	d, err := c.lookupDomain(before, fmt.Sprintf(" P%d", number))
 	if d == nil {
 		return LookupResult{}, err
-	}
-	if d.Selected() {
-		return LookupResult{}, nil
 	}
 	p := d.Principle(number)
 	if p == nil {

@@ -175,7 +175,7 @@ func (c *Corpus) nameAt(b *parse.Block, at parse.Range) *ManifestRow {
 
 // principlesNamed returns the principles of the domain with a name, or the core document, or nil.
 func (c *Corpus) principlesNamed(name string) *Document {
-	if d := c.DomainCalled(name); d != nil && !d.Selected() {
+	if d := c.DomainCalled(name); d != nil {
 		return d.First
 	}
 	if c.Core != nil && c.namesCore(strings.ToLower(name)) {

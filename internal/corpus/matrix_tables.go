@@ -39,11 +39,11 @@ type Mark struct {
 
 // MatrixTables returns the hand-written tables of the matrix folder, by document.
 func (c *Corpus) MatrixTables() (tables []*MatrixTable) {
-	if c.Config.Plain || !c.UsesFormat() {
+	if c.Config.Plain || !c.HasDomains() {
 		return nil
 	}
 	isTraced := map[*Domain]bool{}
-	for _, d := range c.FormatDomains() {
+	for _, d := range c.Domains {
 		isUntraced := func(p *Principle) bool { return len(p.CoreNumbers()) == 0 }
 		isTraced[d] = !slices.ContainsFunc(d.Principles, isUntraced)
 	}

@@ -46,7 +46,7 @@ func (c *Corpus) nameDomains() {
 
 // folder returns the folder of an existing or merely referenced domain, or "".
 func (c *Corpus) folder(name string) string {
-	if d := c.domainName[name]; d != nil && !d.Selected() {
+	if d := c.domainName[name]; d != nil {
 		return d.Path
 	}
 	if c.Core != nil && strings.Contains(c.Core.Path, name+"/") && name == path.Base(c.CoreFolder()) {
@@ -122,11 +122,7 @@ func (r *resolver) document() {
 		d.byLink[l] = ref
 		d.References = append(d.References, ref)
 	}
-	r.citeSelected()
 	for i, m := range d.Mentions {
-		if d.byMention[i] != nil {
-			continue
-		}
 		ref := r.mention(m)
 		if ref == nil {
 			continue
@@ -307,7 +303,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 			return ref
 		}
 	}
-	if domain == nil || domain.Selected() || len(domain.Principles) == 0 {
+	if domain == nil || len(domain.Principles) == 0 {
 		return nil
 	}
 	ref.Domain = domain

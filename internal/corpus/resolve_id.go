@@ -36,9 +36,6 @@ func IDs(m *parse.Mention) []string {
 
 // id resolves a register id, or every id of a range.
 func (r *resolver) id(m *parse.Mention) *Reference {
-	if d := r.c.selected.byPrefix[m.Prefix]; d != nil && !r.c.Defines(m.Prefix) {
-		return r.missingSelected(m, d)
-	}
 	knownPrefix := r.c.Defines(m.Prefix) || defaultPrefixes[m.Prefix]
 	if !knownPrefix || r.notCitation(m) || r.tooShort(m) {
 		return nil

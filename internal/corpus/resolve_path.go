@@ -337,7 +337,7 @@ func (r *resolver) isDocumentPath(m *parse.Mention) bool {
 
 // isCrossLink reports whether a path in a domain follows the word "cross-link", alone or in a list.
 func (r *resolver) isCrossLink(m *parse.Mention) bool {
-	if !r.d.InFormatDomain() {
+	if r.d.Domain == nil {
 		return false
 	}
 	before := m.Before()

@@ -89,7 +89,6 @@ const (
 	FirstPrinciples Places = 1 << iota
 	Derived
 	Guides
-	WithSelectedRules
 	InManifest
 	InRoadmap
 	OutsideDomains
@@ -111,9 +110,6 @@ func placesOf(d *Document) Places {
 		at = InManifest
 	case KindRoadmap:
 		at = InRoadmap
-	}
-	if d.Domain.Selected() {
-		at = WithSelectedRules
 	}
 	if d.Domain == nil && d.Kind != KindCore {
 		at |= OutsideDomains
@@ -234,7 +230,7 @@ var Schemas = []*Schema{
 		Name:         "violation",
 		Title:        "violation table",
 		Role:         InViolation,
-		In:           FirstPrinciples | Derived | Guides | WithSelectedRules,
+		In:           FirstPrinciples | Derived | Guides,
 		Required:     FirstPrinciples | Derived,
 		PerPrinciple: FirstPrinciples,
 		Heading:      "violat",

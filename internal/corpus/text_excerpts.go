@@ -93,9 +93,6 @@ func (p *Principle) Markdown() string {
 	slices.SortFunc(omitted, func(a, b source.Span) int { return a.Start - b.Start })
 
 	var kept strings.Builder
-	if t := p.Section.Block.Table; t != nil { // a row needs the header to be a table
-		kept.WriteString(d.WithoutComments(source.Span{Start: t.Head.Start, End: t.Rows[0].Span.Start}))
-	}
 	rest := p.Statement
 	for _, part := range omitted {
 		if part.Start >= rest.Start { // otherwise it is inside an omitted footnote

@@ -6,9 +6,21 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"atelier/internal/base/config"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
 )
+
+// loadPrinciples returns a corpus with one domain. In its text, ´ stands for a backtick.
+func loadPrinciples(t *testing.T, text string) *corpus.Corpus {
+	t.Helper()
+	files := map[string]string{"domains/a/first-principles.md": strings.ReplaceAll(text, "´", "`")}
+	c, err := corpus.Load(t.Context(), corpustest.FS(files), config.Default())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
 
 // markdownOf returns the text of each principle.
 func markdownOf(c *corpus.Corpus) (texts []string) {
@@ -23,14 +35,14 @@ func markdownOf(c *corpus.Corpus) (texts []string) {
 func TestMarkdownHasItsOwnDefinitions(t *testing.T) {
 	huge := "[^a]:" + strings.Repeat(" word", 2000)
 	cases := []struct {
-		name, each, text string
+		name, text string
 		want             []string
 	}{
 		{
-			"definitions at the end", "h2", `## Heat
+			"definitions at the end", `### P1. Heat
 Use [the oven][Oven], and again [the oven][oven].[^gas]
 
-## Cool
+### P2. Cool
 Wait on [a rack].
 
 [oven]: <ovens.md>
@@ -53,29 +65,22 @@ Wait on [a rack].
 			},
 		},
 		{
-			"footnotes that cite each other", "item", "- Heat it.[^a]\n- Cool it.\n\n[^a]: First.[^b]\n\n[^b]: Second.[^a]\n",
-			[]string{"- Heat it.[^a]\n\n[^a]: First.[^b]\n\n[^b]: Second.[^a]", "- Cool it."},
+			"footnotes that cite each other", "### P1. Heat\nHeat it.[^a]\n\n### P2. Cool\nCool it.\n\n## Notes\n\n[^a]: First.[^b]\n\n[^b]: Second.[^a]\n",
+			[]string{"Heat it.[^a]\n\n[^a]: First.[^b]\n\n[^b]: Second.[^a]", "Cool it."},
 		},
 		{
-			"a row", "row", "| Id | Rule |\n|--|--|\n| 1.1 | Use [it]. |\n| 1.2 | Wait. |\n\n[it]: it.md\n",
-			[]string{
-				"| Id | Rule |\n|--|--|\n| 1.1 | Use [it]. |\n\n[it]: it.md",
-				"| Id | Rule |\n|--|--|\n| 1.2 | Wait. |",
-			},
-		},
-		{
-			"in the title", "h2", "## Heat[^a]\nNow.\n\n[^a]: First.\n\n## Cool[^b]\nLater.\n\n## Serve\nSoon.\n\n[^b]: Second.\n",
+			"in the title", "### P1. Heat[^a]\nNow.\n\n[^a]: First.\n\n### P2. Cool[^b]\nLater.\n\n### P3. Serve\nSoon.\n\n[^b]: Second.\n",
 			[]string{"Now.\n\n[^a]: First.", "Later.\n\n[^b]: Second.", "Soon."},
 		},
-		{"a comment as a definition", "item", "- Heat [it][//].\n\n[//]: # (hidden)\n", []string{"- Heat [it][//]."}},
+		{"a comment as a definition", "### P1. Heat\nHeat [it][//].\n\n## Notes\n\n[//]: # (hidden)\n", []string{"Heat [it][//]."}},
 		{
-			"a huge footnote stays in its place", "h2", "## Heat\nNow.[^a]\n\n## Cool\n" + huge + "\n",
+			"a huge footnote stays in its place", "### P1. Heat\nNow.[^a]\n\n### P2. Cool\n" + huge + "\n",
 			[]string{"Now.[^a]", huge},
 		},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			got := markdownOf(loadSelected(t, "{files: a.md, each: "+c.each+"}", "-- a.md --\n"+c.text))
+			got := markdownOf(loadPrinciples(t, c.text))
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
@@ -84,8 +89,8 @@ Wait on [a rack].
 }
 
 func TestDefinitionsDontMultiplyTheText(t *testing.T) {
-	text := strings.Repeat("- Heat it.[^a]\n", 2000) + "\n[^a]:" + strings.Repeat(" word", 1000) + "\n"
-	texts := markdownOf(loadSelected(t, "{files: a.md, each: item}", "-- a.md --\n"+text))
+	text := strings.Repeat("### P1. Heat\nNow.[^a]\n", 2000) + "\n[^a]:" + strings.Repeat(" word", 1000) + "\n"
+	texts := markdownOf(loadPrinciples(t, text))
 	if size := len(strings.Join(texts, "")); size > 40*len(text) {
 		t.Errorf("%d bytes became %d", len(text), size)
 	}
@@ -93,6 +98,6 @@ func TestDefinitionsDontMultiplyTheText(t *testing.T) {
 
 func TestManyFootnotesTakeLinearTime(t *testing.T) {
 	corpustest.Linear(t, 8000, func(size int) {
-		loadSelected(t, "{files: a.md, each: item}", "-- a.md --\n- Heat it.\n\n"+strings.Repeat(">\t>\t[^a]: x\n", size))
+		loadPrinciples(t, "### P1. Heat\nNow.\n\n"+strings.Repeat(">\t>\t[^a]: x\n", size))
 	})
 }

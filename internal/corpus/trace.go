@@ -251,7 +251,7 @@ func linkMatrix(matrix *Document) {
 	}
 	for _, row := range matrix.TraceTable.Rows {
 		p := row.Principle()
-		if p == nil || p.Domain.Selected() {
+		if p == nil {
 			continue
 		}
 		p.Trace = cmp.Or(p.Trace, row)

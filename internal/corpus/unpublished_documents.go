@@ -21,10 +21,8 @@ func (d *Document) InHiddenFolder() bool { return config.Hidden(d.Path) }
 // agentNotes matches the names of the files that coding agents read in any folder, such as CLAUDE.local.md.
 var agentNotes = regexp.MustCompile(`^(?:AGENTS(?:\.override)?|CLAUDE.*|GEMINI)\.md$`)
 
-// isOnlyForAgents reports whether a document has notes for coding agents, and no adopted rules.
-func (d *Document) isOnlyForAgents() bool {
-	return agentNotes.MatchString(path.Base(d.Path)) && len(d.Selected) == 0
-}
+// isOnlyForAgents reports whether a document has notes for coding agents.
+func (d *Document) isOnlyForAgents() bool { return agentNotes.MatchString(path.Base(d.Path)) }
 
 // Published returns the corpus without the documents that are only checked. The result shares
 // the definitions and files of c, but has its own backlinks.

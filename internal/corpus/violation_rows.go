@@ -115,7 +115,7 @@ func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 		isPrinciplePath := m.Kind == parse.PathMention && m.Principle > 0 && ref != nil // `domains/a/P1`
 		isPrinciple := m.Kind == parse.PrincipleMention || isPrinciplePath
 		switch {
-		case m.Phase == parse.CertainPhase, ref != nil && ref.Principle != nil && ref.Domain.Selected():
+		case m.Phase == parse.CertainPhase:
 		case isPrinciple && m.InParentheses:
 			v.Secondary = append(v.Secondary, m)
 		case isPrinciple:
@@ -130,7 +130,7 @@ func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 		v.Principles = v.Secondary
 		v.Secondary = nil
 	}
-	primary := append(d.principlesOf(v.Principles), d.SelectedCitedIn(cell)...)
+	primary := d.principlesOf(v.Principles)
 	all := append(primary, d.principlesOf(v.Secondary)...)
 	v.breaches = all[:min(len(all), MaxBreaches)]
 	v.primary = min(len(primary), MaxBreaches)

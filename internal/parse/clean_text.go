@@ -19,11 +19,11 @@ const emptyComment = "<!-- -->"
 // comments that [Document.WithoutComments] removes. HTML tags stay, because atelier can't tell what a style hides.
 //
 // It is an error if the copy would show other words than the document.
-func (d *Document) CleanText(keepDirectives bool) (string, error) {
+func (d *Document) CleanText() (string, error) {
 	if d.body < 0 {
 		return "", fmt.Errorf("%s can't be read as Markdown; run atelier check to see why", d.File.Path)
 	}
-	comments := d.removableComments(keepDirectives)
+	comments := d.removableComments()
 	removed := d.without(comments, source.Span{End: len(d.File.Text)})
 	// Without a comment between them, two blocks can run together.
 	emptied := d.replaced(xslices.Map(comments, func(span source.Span) replacement {
@@ -40,23 +40,9 @@ func (d *Document) CleanText(keepDirectives bool) (string, error) {
 		d.File.Path)
 }
 
-// Directives returns the comments that are instructions for atelier.
-func (d *Document) Directives() (spans []source.Span) {
-	for _, ignore := range d.Ignores {
-		spans = append(spans, ignore.Span)
-	}
-	for _, marker := range d.Markers {
-		spans = append(spans, marker.Span)
-	}
-	return spans
-}
-
 // removableComments leaves out the comments that links need: "[top]: #" if it is used.
-func (d *Document) removableComments(keepDirectives bool) []source.Span {
+func (d *Document) removableComments() []source.Span {
 	kept := map[source.Span]bool{}
-	for _, span := range d.Directives() {
-		kept[span] = keepDirectives
-	}
 	for _, l := range d.Links {
 		if l.Definition != nil {
 			kept[l.Definition.lines] = true

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func cleanText(name, text string) (string, error) { return Bytes(name, []byte(text)).CleanText(true) }
+func cleanText(name, text string) (string, error) { return Bytes(name, []byte(text)).CleanText() }
 
 // TestCleanTextRemovesComments puts each comment and each invisible character between two paragraphs.
 func TestCleanTextRemovesComments(t *testing.T) {
@@ -32,8 +32,7 @@ func TestCleanTextKeepsEverythingElse(t *testing.T) {
 		"<video><source src=a.mp4>b</video>", "```mermaid\ngraph TD\n  %% a\n```", "```go a b\nc\n```", `[a](a.md "b")`,
 		"```html\n<!-- a -->\n[//]: # (c)\n```", "    <!-- a -->\n    [b]: c", "`<!-- a -->`", "a\n[//]: # (b)",
 		`\<!-- a -->`, "&lt;!-- a --&gt;", "a <!-- b",
-		"[a][b] [top] c[^e]\n\n[b]: b.md\n[top]: #\n\n[^e]: h", 
-		"<!-- atelier:ignore link/dangling: a reason -->\n\na", "<!-- atelier:begin a -->\nb\n<!-- atelier:end -->",
+		"[a][b] [top] c[^e]\n\n[b]: b.md\n[top]: #\n\n[^e]: h",
 		"❤\uFE0F\u200D🔥 1\uFE0F\u20E3 می\u200Cروم א\u200F",
 		"\U0001F3F4\U000E0067\U000E0062\U000E0077\U000E006C\U000E0073\U000E007F",
 	} {
@@ -58,7 +57,7 @@ func TestCleanTextKeepsTheStructure(t *testing.T) {
 			t.Errorf("%q became %q, %v; want %q", text, got, err, want)
 		}
 	}
-	if got, _ := Bytes("a.md", []byte("<!-- atelier:ignore a/b: c -->\n\nd\n")).CleanText(false); got != "d\n" {
+	if got, _ := Bytes("a.md", []byte("<!-- atelier:ignore a/b: c -->\n\nd\n")).CleanText(); got != "d\n" {
 		t.Errorf("the directive stays in %q", got)
 	}
 	if got, err := cleanText("a.md", "Do <\u202E!-- not --> wait.\n"); err == nil {
@@ -91,6 +90,6 @@ func FuzzCleanText(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		d := Bytes("a.md", []byte(text))
 		d.WithDestinations(func(old string) (string, bool) { return "a"[:len(old)%2], true })
-		_, _ = d.CleanText(false)
+		_, _ = d.CleanText()
 	})
 }

@@ -330,13 +330,11 @@ type TextAfterComment struct{ Comment, Text source.Span }
 
 // A Definition is a heading that defines a principle, a core or a pattern.
 type Definition struct {
-	// ID is the id of a principle or core principle, such as P4 or C1. For others, see [Candidate].
+	// ID is the id of a principle or core principle, such as P4 or C1. A pattern has none.
 	ID      string
 	Number  int
 	Title   string
 	Section *Section
-	// TitleCode lists the code spans in the title of a [Candidate].
-	TitleCode []Range
 	// NumberSpan and TitleSpan are the two parts of the heading.
 	NumberSpan, TitleSpan source.Span
 	// Statement is the source below the heading.

@@ -92,9 +92,6 @@ func startsWithKey(block string) bool {
 	return false
 }
 
-// unquotedGlobs matches a line such as "globs: *.ts, *.tsx". Cursor writes it so, although it isn't valid YAML.
-var unquotedGlobs = regexp.MustCompile(`(?m)^((?:paths|applyTo|globs): +)(\*(?:[\w-]*[*./][^'\n]*?)?)( +#.*| *)$`)
-
 // readFrontMatter validates and reads the front matter, and returns the offset of the Markdown.
 func (d *Document) readFrontMatter() int {
 	block, body, open := frontMatterBlock(d.File.Text)
@@ -108,7 +105,7 @@ func (d *Document) readFrontMatter() int {
 		return 0
 	}
 	d.Front.Span = source.Span{Start: 0, End: body}
-	yamlText := unquotedGlobs.ReplaceAllString(d.File.Slice(block), `$1'$2'$3`)
+	yamlText := d.File.Slice(block)
 	if block.Len() > maxFrontMatter {
 		d.problem("markdown/front-matter", block,
 			fmt.Sprintf("the front matter is %d bytes long; the limit is %d", block.Len(), maxFrontMatter),

@@ -20,7 +20,7 @@ type Lead struct {
 	Markdown string
 	// Span is the place of that source.
 	Span source.Span
-	// Continuation is the list or code block that the lead introduces, usually with a colon, in whole lines.
+	// Continuation is the list or code block that the lead introduces with a colon, in whole lines.
 	// Otherwise, it is empty.
 	Continuation source.Span
 }
@@ -31,15 +31,11 @@ const (
 	maxLeadWords = 60
 )
 
-// leadHeadings are the titles of the subsections in which decision records and guidelines state their rule.
-var leadHeadings = []string{"decision", "decision outcome", "guidance"}
-
 // Lead returns the lead of the rule whose text, without the title, is in a span.
 //
 // A bold first paragraph is always the lead. Otherwise, it is the first paragraph with at least four words that
-// isn't only a link or an HTML element. A subsection such as "Decision" is searched first. If the span starts
-// inside a paragraph or a cell, the first paragraph is the rest of that block. Bad examples are skipped, and so
-// are fields such as "**Owner:** Kim".
+// isn't only a link or an HTML element. If the span starts inside a paragraph, the first paragraph is the rest of
+// that block. Bad examples are skipped, and so are fields such as "**Owner:** Kim".
 //
 // The lead ends before a sentence that gives the trace. Of a long paragraph, it is the first sentence.
 // For example, the lead of "Charge once. This derives from C1. Retries are safe." is "Charge once."
@@ -55,70 +51,15 @@ func (d *Document) Lead(text source.Span) Lead {
 	if isBoldStart && !introducesBadExample(b.Prose.Text) {
 		return d.leadIn(b, Range{0, len(b.Prose.Text)}, text)
 	}
-	for _, b := range slices.Concat(fromLeadHeading(blocks), blocks) {
-		isCut := b.Span.Start < text.Start && b.Kind != HeadingBlock
-		if (b.Kind != ParagraphBlock && !isCut) || b.Generated || b.Header || d.isDecoration(b) {
+	for _, b := range blocks {
+		if b.Kind != ParagraphBlock || b.Generated || b.Header || d.isDecoration(b) {
 			continue
 		}
-		if words := b.leadingSentences(text.Start, minLeadWords); words.Start < words.End {
+		if words := b.leadingSentences(text.Start); words.Start < words.End {
 			return d.leadIn(b, words, text)
 		}
 	}
 	return Lead{}
-}
-
-// LeadOf returns the lead of a definition. If its title is the first sentence of an item, a paragraph, or a row, the
-// lead is the rest of that paragraph or cell.
-func (d *Document) LeadOf(def *Definition) Lead {
-	b := def.Section.Block
-	titleIsInText := def.Section.Level == 0 && def.Statement.Contains(def.TitleSpan.Start) && b.Span.Len() > 0
-	if !titleIsInText {
-		return d.Lead(def.Statement)
-	}
-	var lead Lead
-	words := b.leadingSentences(def.TitleSpan.End, minLeadWords)
-	if words.Start == words.End {
-		words = b.shortStatement(def.TitleSpan.End)
-	}
-	if words.Start < words.End {
-		lead = d.leadIn(b, words, def.Statement)
-	} else if isUnfinished(b.Prose.Text) && !introducesBadExample(b.Prose.Text) {
-		lead.Continuation = d.listOrCodeAfter(b, def.Statement.End)
-	}
-	return lead
-}
-
-// ShortLead returns the paragraph that opens a rule's text as its lead, however few words it has. It is for a rule
-// in which [Document.Lead] finds nothing, such as "Use TLS."
-func (d *Document) ShortLead(text source.Span) Lead {
-	i := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.Start >= text.Start })
-	end := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.Start >= text.End })
-	if i >= end {
-		return Lead{}
-	}
-	b := d.withoutFields(d.Blocks[i:end], text)[0]
-	if b.Kind != ParagraphBlock || b.Generated || d.isDecoration(b) {
-		return Lead{}
-	}
-	if withoutBadExamples([]*Block{b}) == nil {
-		return Lead{}
-	}
-	if words := b.shortStatement(text.Start); words.Start < words.End {
-		return d.leadIn(b, words, text)
-	}
-	return Lead{}
-}
-
-// shortStatement is like leadingSentences without a minimum. The range is empty if the words only point to something
-// else, like the label "Example:" or words that start with a link.
-func (b *Block) shortStatement(from int) Range {
-	words := b.leadingSentences(from, 1)
-	text := b.Prose.Text[words.Start:words.End]
-	_, startsWithLink := b.Prose.InLink(words.Start)
-	if startsWithLink || !plaintext.HasAlphanumeric(text) || isUnfinished(text) {
-		return Range{}
-	}
-	return words
 }
 
 var (
@@ -148,16 +89,6 @@ func (d *Document) withoutFields(blocks []*Block, text source.Span) []*Block {
 	return blocks
 }
 
-// fromLeadHeading returns the blocks from the first of the [leadHeadings] on, or nil.
-func fromLeadHeading(blocks []*Block) []*Block {
-	for i, b := range blocks {
-		if b.Kind == HeadingBlock && slices.Contains(leadHeadings, strings.ToLower(b.Prose.Text)) {
-			return blocks[i:]
-		}
-	}
-	return nil
-}
-
 // isBold reports whether all of a text is bold, except for a final period.
 func isBold(p *Prose) bool {
 	end := len(strings.TrimSuffix(p.Text, "."))
@@ -180,12 +111,12 @@ func (d *Document) isDecoration(b *Block) bool {
 
 // leadingSentences returns the sentences of a block that make a lead, from an offset of the source on.
 // The range is empty if there are too few words, or if they start with the trace.
-func (b *Block) leadingSentences(from, minWords int) Range {
+func (b *Block) leadingSentences(from int) Range {
 	p := b.Prose
 	start := sort.Search(len(p.Text), func(i int) bool { return p.Span(i, i).Start >= from })
 	start = len(p.Text) - len(strings.TrimLeft(p.Text[start:], " "))
 	words := len(strings.Fields(p.Text[start:]))
-	if words < minWords {
+	if words < minLeadWords {
 		return Range{}
 	}
 	lead := Range{start, start}
@@ -242,7 +173,7 @@ func (d *Document) leadIn(b *Block, words Range, text source.Span) Lead {
 	}
 	if words.End < len(p.Text) {
 		lead.Span.End = p.Span(words.End, words.End).Start
-	} else if isUnfinished(lead.Text) {
+	} else if strings.HasSuffix(lead.Text, ":") {
 		lead.Continuation = d.listOrCodeAfter(b, text.End)
 	}
 	lead.Span.End = max(lead.Span.Start, lead.Span.End)
@@ -252,11 +183,6 @@ func (d *Document) leadIn(b *Block, words Range, text source.Span) Lead {
 	}
 	lead.Markdown = strings.Join(lines, " ")
 	return lead
-}
-
-// isUnfinished reports whether a text introduces what follows. Decision records often end with "because".
-func isUnfinished(text string) bool {
-	return strings.HasSuffix(text, ":") || strings.HasSuffix(text, " because")
 }
 
 // listOrCodeAfter returns the lines of the list or code block directly after a block, up to a limit.

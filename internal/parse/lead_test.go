@@ -28,11 +28,9 @@ func TestLead(t *testing.T) {
 		{"Set a low<!-- secret --> limit.", "Set a low limit.", "Set a low limit.", ""},
 		{"<!-- atelier:begin matrix -->\n\nA tool wrote this text.\n\n<!-- atelier:end -->\n\nSet a low limit.",
 			"Set a low limit.", "Set a low limit.", ""},
-		{"It was slow once.\n\n#### Decision\n\nSet a low limit.", "Set a low limit.", "Set a low limit.", ""},
 		{"Use one of these:\n\n- a\n- b\n\nMore.", "Use one of these:", "Use one of these:", "- a\n- b"},
 		{"Write it like this:\n\n```\nx\n```\n\nMore.", "Write it like this:", "Write it like this:", "```\nx\n```"},
 		{"Write it like this:\n\nMore.\n\n- a", "Write it like this:", "Write it like this:", ""},
-		{"We chose it because\n\n- a", "We chose it because", "We chose it because", "- a"},
 		{"**Bad:**\n\n```\nx\n```\n\n**Good:**\n\n```\ny\n```", "Good:", "**Good:**", "```\ny\n```"},
 		{":x: Don't do this\n\nThis one has no limit.\n\n```\nx\n```", "", "", ""},
 		{"#### Example, bad\n\nThis one has no limit.\n\n#### Note\n\nSet a low limit.", "Set a low limit.", "Set a low limit.", ""},
@@ -63,12 +61,5 @@ func TestLeadAfterATitleInTheSameParagraph(t *testing.T) {
 	span.Start = strings.Index(d.File.Text, " `x`")
 	if lead := d.Lead(span); lead.Text != "x is a poor name." || lead.Markdown != "`x` is a poor name." {
 		t.Errorf("got %+v", lead)
-	}
-}
-
-func TestShortLeadBelowFields(t *testing.T) {
-	d, span := principleWith("**Team:** the pastry cooks\n\nUse TLS.")
-	if long, short := d.Lead(span), d.ShortLead(span); long.Text != "" || short.Text != "Use TLS." {
-		t.Errorf("got %q and %q", long.Text, short.Text)
 	}
 }

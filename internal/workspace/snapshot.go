@@ -139,16 +139,11 @@ func (s *Snapshot) RequireCorpus() error {
 	w := s.workspace
 	cfg := s.corpus.Config
 	switch {
-	case !cfg.Plain, len(cfg.Principles) > 0 && s.corpus.UsesFormat():
+	case !cfg.Plain:
 		return nil
 	case len(cfg.Corpora) > 0:
 		return fmt.Errorf("%s has no corpus of principles, but %s does: name it with -C",
 			w.dir, w.DisplayPath(cfg.Corpora[0]))
-	case len(cfg.Principles) > 0:
-		return fmt.Errorf("this command needs atelier's own format, but your rules have another form. "+
-			"To add a domain in your form, write its file, and run atelier adopt FILE%s. "+
-			"To add one in atelier's format, write %s",
-			w.RootFlag(), w.DisplayPath("principles/NAME/"+config.PrinciplesFile))
 	}
 	return fmt.Errorf("%s has no corpus of principles yet: start one with atelier init %s, and then use -C %[2]s",
 		w.dir, w.DisplayPath("principles"))
@@ -158,10 +153,6 @@ func (s *Snapshot) RequireCorpus() error {
 func (s *Snapshot) RequirePrinciples() error {
 	if len(s.corpus.Domains) > 0 {
 		return nil
-	}
-	if len(s.corpus.Config.Principles) > 0 {
-		return fmt.Errorf("the setting “principles” selects no rule; to see why, run atelier check%s",
-			s.workspace.RootFlag())
 	}
 	return s.RequireCorpus()
 }

@@ -4,10 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/longtest"
 	"atelier/internal/corpus"
-	"atelier/internal/corpus/corpustest"
 	"atelier/site"
 	"atelier/site/sitetest"
 )
@@ -260,29 +258,6 @@ func TestChecklistKeepsNotesWhenPrinciplesChange(t *testing.T) {
 	b.editReview(`review.entries[0].found = null`)
 	b.reload()
 	b.await(counter + ` === "0 of 3 marked"`) // a damaged review doesn't stop the page
-}
-
-func TestChecklistKeepsWhatIntroducesARule(t *testing.T) {
-	t.Parallel()
-	const text = "# Port\n\n## Pitfalls to Avoid\n\nNever do this:\n\n- Sailing in fog.\n\n## Habits\n\n- Tie up.\n"
-	cfg := config.Default()
-	cfg.Principles = []config.Selector{{Files: []string{"review/port.md"}, Each: "item"}}
-	fsys := corpustest.FS(map[string]string{"review/port.md": text})
-	port, err := buildWith(fsys, cfg, everything)
-	if err != nil {
-		t.Fatal(err)
-	}
-	b := open(t, host(t, port), wide)
-	b.visit(checklistPage)
-	b.filter("fog")
-	const shown = `document.querySelector(".checks").innerText.replace(/\s+/g, " ")`
-	b.await(shown + `.includes("Pitfalls to Avoid Never do this: Sailing in fog") && !` + shown + `.includes("Habits")`)
-	const want = "Pitfalls to Avoid › Never do this: **Sailing in fog** ([port]("
-	for _, button := range []string{".check [data-copy]", ".copy-findings"} {
-		if got := b.copied(`document.querySelector("` + button + `")`); !strings.Contains(got, want) {
-			t.Errorf("%s copied %q, which lacks %q", button, got, want)
-		}
-	}
 }
 
 const locks = `-- domains/lock/first-principles.md --

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/longtest"
 )
 
@@ -19,30 +18,6 @@ func (b *tab) filter(words string) {
 	b.t.Helper()
 	b.focusByTab(".filter input")
 	b.write(words)
-}
-
-// TestFilter checks that a list of rules is filtered by words and by section, and says how many entries it shows.
-func TestFilter(t *testing.T) {
-	t.Parallel()
-	text := "# Port\n\n## North\n\n- Floats rise with the water.\n\n## South\n\n" + strings.Repeat("- Tie up.\n", 20)
-	cfg := config.Default()
-	cfg.Principles = []config.Selector{{Files: []string{"review/port.md"}, Each: "item"}}
-	port, err := buildWith(fstest.MapFS{"review/port.md": {Data: []byte(text)}}, cfg, everything)
-	if err != nil {
-		t.Fatal(err)
-	}
-	b := open(t, host(t, port), wide)
-	b.visit("r/port/index.html")
-	b.check("all are counted", counter+` === "21"`)
-	b.filter("FLOATS water")
-	b.await(counter + ` === "1 of 21"`)
-	b.check("one entry is left", `[...document.querySelectorAll("main li")].filter((e) => e.checkVisibility()).length === 1`)
-	b.check("a section without entries is hidden", `document.querySelectorAll("main section:not([hidden])").length === 1`)
-	b.write("whale")
-	b.await(counter + ` === "0 of 21" && document.querySelector(".none").checkVisibility()`)
-	b.write(" ")
-	eval[bool](b, `(() => { const s = document.querySelector(".filter select"); s.value = "A-2"; s.dispatchEvent(new Event("input", { bubbles: true })); return true; })()`)
-	b.await(counter + ` === "20 of 21"`)
 }
 
 // TestFilterOfTables checks that the page of a section hides the rows and the headings that don't match.

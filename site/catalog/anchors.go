@@ -17,20 +17,19 @@ type Heading struct {
 	Short string
 	// Page is the URL of the principle or core principle that the heading defines, or "".
 	Page string
-	// Principle is set if the heading defines a principle of the format. Then only its page has the whole text.
+	// Principle is set if the heading defines a principle. Then only its page has the whole text.
 	Principle *corpus.Principle
 }
 
 // addedIDs has the ids that the site adds to a document's rows and headings.
 type addedIDs struct {
 	rows     map[int]string // of rows that other pages link to, by offset
-	blocks   map[int]string // of the paragraphs and cells that start a rule, by offset
 	sections map[source.Span]Heading
 	given    map[string]bool
 }
 
 func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
-	out := &addedIDs{map[int]string{}, map[int]string{}, map[source.Span]Heading{}, map[string]bool{}}
+	out := &addedIDs{map[int]string{}, map[source.Span]Heading{}, map[string]bool{}}
 	given := out.given
 	free := func(id string) bool { // the first use of an id wins
 		_, taken := d.Anchors.Lookup(id)
@@ -62,13 +61,6 @@ func (s *Catalog) newIdentified(d *corpus.Document) *addedIDs {
 			if s.Corpus.Entry(e.ID) == e {
 				row(e.Row.Span, strings.ToLower(e.ID))
 			}
-		}
-	}
-	for _, p := range d.Selected {
-		if routes.HasPage(p) { // the heading keeps its anchors
-			out.sections[p.Section.Span] = Heading{Page: routes.PrinciplePage(p)}
-		} else if id := routes.RuleID(p); id != "" {
-			out.blocks[p.Section.Block.Span.Start] = id
 		}
 	}
 	if d.Kind == corpus.KindFirstPrinciples {
@@ -105,11 +97,6 @@ func (s *Catalog) RowID(d *corpus.Document, start int) string {
 		return "" // it isn't published
 	}
 	return s.identified[d]().rows[start]
-}
-
-// BlockID returns the id of the paragraph or cell whose text starts at an offset, or "".
-func (s *Catalog) BlockID(d *corpus.Document, start int) string {
-	return s.identified[d]().blocks[start]
 }
 
 // HeadingAnchor returns the id of a heading: its short anchor if it has one, or else GitHub's.

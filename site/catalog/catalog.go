@@ -83,7 +83,7 @@ func (s *Catalog) ReadingOrder() []*corpus.Document {
 	if s.Corpus.Core != nil {
 		out = append(out, s.Corpus.Core)
 	}
-	for _, d := range s.Corpus.FormatDomains() {
+	for _, d := range s.Corpus.Domains {
 		out = append(out, d.Documents...)
 	}
 	return append(out, s.OtherDocuments()...)
@@ -93,7 +93,7 @@ func (s *Catalog) ReadingOrder() []*corpus.Document {
 func (s *Catalog) OtherDocuments() []*corpus.Document {
 	var out []*corpus.Document
 	for _, d := range s.Corpus.Documents {
-		if !d.InFormatDomain() && d != s.Corpus.Core {
+		if d.Domain == nil && d != s.Corpus.Core {
 			out = append(out, d)
 		}
 	}

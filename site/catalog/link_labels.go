@@ -25,7 +25,7 @@ func (s *Catalog) Label(ref *corpus.Reference, link source.Span) string {
 	if ref.Status != corpus.Resolved || !namesDocument {
 		return ""
 	}
-	if ref.From.Kind == corpus.KindPage && !ref.From.InFormatDomain() && m.Block.Table == nil {
+	if ref.From.Kind == corpus.KindPage && ref.From.Domain == nil && m.Block.Table == nil {
 		return "" // in the prose of a manual, a path means the file
 	}
 	code, inCode := m.Block.Prose.InCode(m.Start)
@@ -41,7 +41,7 @@ func (s *Catalog) Label(ref *corpus.Reference, link source.Span) string {
 		}
 	case ref.Target == nil || ref.Target.Title == "" || isConventional(m.Path):
 		return ""
-	case strings.HasSuffix(m.Text, "/") && ref.Target.InFormatDomain():
+	case strings.HasSuffix(m.Text, "/") && ref.Target.Domain != nil:
 		name = DomainTitle(ref.Target.Domain)
 	case ref.Target.Kind == corpus.KindFirstPrinciples:
 		name = strings.Replace(s.DocumentTitle(ref.Target), " — ", " ", 1)

@@ -37,7 +37,7 @@ func (s *Catalog) ShortTitle(d *corpus.Document) string {
 
 // NameIn returns the title of a document within its domain: "Errors", not "Errors in Go".
 func (s *Catalog) NameIn(d *corpus.Document) string {
-	if !d.InFormatDomain() {
+	if d.Domain == nil {
 		return s.ShortTitle(d)
 	}
 	return strings.TrimSuffix(s.ShortTitle(d), " in "+DomainTitle(d.Domain))
@@ -109,7 +109,7 @@ func (s *Catalog) Column(number int) (matrix.Column, bool) {
 // ownTitle returns the default title of the site.
 func (s *Catalog) ownTitle() string {
 	switch d := s.HomeDocument(); {
-	case s.Corpus.UsesFormat():
+	case s.Corpus.HasDomains():
 		return "Principles"
 	case d != nil && d.Title != "":
 		return s.DocumentTitle(d)
@@ -134,12 +134,4 @@ func (s *Catalog) Place(d *corpus.Document) string {
 		return "Core"
 	}
 	return ""
-}
-
-// ShownID returns the id to show next to a principle's title. It is "" if the id only repeats the title or an anchor.
-func ShownID(p *corpus.Principle) string {
-	if p.Domain.Selected() && !p.HasWrittenID {
-		return ""
-	}
-	return p.ID()
 }

@@ -12,8 +12,7 @@ func (s *Catalog) DocumentURL(d *corpus.Document) string { return s.Routes.Docum
 
 // PrincipleLink returns the link from a page to a principle.
 func (s *Catalog) PrincipleLink(from string, p *corpus.Principle) string {
-	page, fragment := s.Routes.Principle(p)
-	return routes.Relative(from, page, fragment)
+	return routes.Relative(from, routes.PrinciplePage(p), "")
 }
 
 // PatternLink returns the link from a page to the row of an anti-pattern, or "" if its register isn't published.
@@ -54,7 +53,3 @@ func (s *Catalog) HomeDocument() *corpus.Document {
 	}
 	return nil
 }
-
-// HasOwnPage reports whether the site has a page about a principle. A duplicate has none: its URL is that of the first
-// principle with its number.
-func HasOwnPage(p *corpus.Principle) bool { return routes.HasPage(p) && !p.IsDuplicate() }

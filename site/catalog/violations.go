@@ -66,7 +66,7 @@ func (s *Catalog) ViolationsOf(p *corpus.Principle) []*Violation {
 // ViolationURL returns the place of the violation whose row starts at an offset of a document. It is on the page of
 // its principle. Without such a page, it is the row itself, and the fragment may be "".
 func (s *Catalog) ViolationURL(d *corpus.Document, start int) (page, fragment string) {
-	if v := s.violations().byRow[rowPlace{d, start}]; v != nil && HasOwnPage(v.principle) {
+	if v := s.violations().byRow[rowPlace{d, start}]; v != nil && !v.principle.IsDuplicate() {
 		return routes.PrinciplePage(v.principle), v.Fragment
 	}
 	return s.DocumentURL(d), s.RowID(d, start)

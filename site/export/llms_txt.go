@@ -16,7 +16,7 @@ func (s *exporter) llms(w io.Writer) error {
 	var b strings.Builder
 	principles := len(s.Principles)
 	fmt.Fprintf(&b, "# %s\n\n", s.Title)
-	if !s.Corpus.UsesFormat() {
+	if !s.Corpus.HasDomains() {
 		fmt.Fprintf(&b, "> %s.\n", plaintext.Count(len(s.Corpus.Documents), "document"))
 	} else {
 		fmt.Fprintf(&b, "> Engineering principles: %s in %s.\n\n",
@@ -42,11 +42,11 @@ func (s *exporter) llms(w io.Writer) error {
 	if s.Corpus.Core != nil {
 		section("Core", []*corpus.Document{s.Corpus.Core})
 	}
-	for _, d := range s.Corpus.FormatDomains() {
+	for _, d := range s.Corpus.Domains {
 		section(catalog.DomainTitle(d), d.Documents)
 	}
 	title := "Optional"
-	if !s.Corpus.UsesFormat() {
+	if !s.Corpus.HasDomains() {
 		title = "Documents"
 	}
 	section(title, s.OtherDocuments())

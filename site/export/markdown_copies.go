@@ -33,7 +33,7 @@ func (s *exporter) markdownCopies() []File {
 		add(s.Routes.Markdown(d), d.Path+" as Markdown", func() string { return s.sourceText(d) })
 	}
 	for _, p := range s.Principles {
-		if catalog.HasOwnPage(p) {
+		if !p.IsDuplicate() {
 			url := routes.MarkdownURL(routes.PrinciplePage(p))
 			add(url, p.Document.Path+" "+p.ID()+" as Markdown", func() string { return s.principleText(p) })
 		}
@@ -63,9 +63,6 @@ func (s *exporter) checklistText(w io.Writer) error {
 	list := review.Export{
 		Checklist: s.Checklist(),
 		Link: func(p *corpus.Principle) string {
-			if !routes.HasPage(p) {
-				return routes.Relative(url, s.Routes.Markdown(p.Document), "")
-			}
 			return routes.Relative(url, routes.MarkdownURL(routes.PrinciplePage(p)), "")
 		},
 		ViolationLink: func(v *review.Violation) string { return s.ViolationLink(url, &v.Row) },

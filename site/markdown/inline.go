@@ -14,24 +14,12 @@ import (
 )
 
 func (r *renderer) inlines(parent ast.Node) {
-	r.markPlace(parent)
 	r.contain(func() {
 		for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
 			r.inline(n)
 		}
 		r.closeReference()
 	})
-}
-
-// markPlace writes the id of a block before its first words, if it has one.
-func (r *renderer) markPlace(n ast.Node) {
-	if !r.ownPage || n.Type() != ast.TypeBlock || n.Lines().Len() == 0 {
-		return
-	}
-	start := n.Lines().At(0).Start
-	if id := r.page.BlockID(start); id != "" && r.clip.Start <= start {
-		r.out.Element("span", "", r.id(id), markup.Class("place"))
-	}
 }
 
 // wrap writes the inline content of a node inside an element.

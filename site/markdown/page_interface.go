@@ -32,8 +32,6 @@ type Page interface {
 	// Passages returns the parts in which to show the paragraph that starts at an offset, or nil to show it whole.
 	Passages(start int) []Passage
 
-	// BlockID returns the id of the paragraph or table cell whose text starts at an offset, or "".
-	BlockID(start int) string
 	// Table returns the replacement for the table whose first line starts at an offset, if there is one.
 	Table(line int) (content template.HTML, ok bool)
 	// RowID returns the id of the table row whose line starts at an offset, or "".

@@ -68,7 +68,7 @@ type builder struct {
 // The documents that the setting leaves out follow in one section.
 func Build(c *corpus.Corpus, urls *routes.Table) *Tree {
 	documents := xslices.Filter(c.Documents, func(d *corpus.Document) bool {
-		return !d.InFormatDomain() && d.Published()
+		return d.Domain == nil && d.Published()
 	})
 	b := &builder{
 		corpus: c, routes: urls, contents: folderContents(documents),

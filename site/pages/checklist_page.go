@@ -26,24 +26,12 @@ type reviewPage struct {
 type reviewDomain struct {
 	ID, Title  string
 	Principles int
-	Parts      []checkPart
-}
-
-// A checkPart has the checks under one heading, which may be "".
-type checkPart struct {
-	Heading string
-	Groups  []checkGroup
-}
-
-// A checkGroup has the checks that one sentence introduces, which may be "".
-type checkGroup struct {
-	Introduction template.HTML
-	Checks       []check
+	Checks     []check
 }
 
 // A check is a principle with its violations. Without a citation, it has the violations that breach no principle.
 type check struct {
-	Citation, Label, URL      string
+	Citation, URL             string
 	Source                    checkSource
 	Title, Lead, Continuation template.HTML
 	Waivers                   []review.Waiver
@@ -92,7 +80,10 @@ func (s *builder) reviewOf(page string, domains []*review.Domain) view {
 			ID:         routes.DomainSlug(s.Corpus, d.Domain),
 			Title:      catalog.DomainTitle(d.Domain),
 			Principles: len(d.Principles),
-			Parts:      s.checkParts(v, d),
+			Checks:     xslices.Map(d.Principles, func(p *review.Principle) check { return s.principleCheck(v, p) }),
+		}
+		if len(d.Other.Violations) > 0 {
+			section.Checks = append(section.Checks, s.newCheck(v, "Other mistakes", d.Other))
 		}
 		v.Domains = append(v.Domains, section)
 		if len(domains) > 1 {
@@ -106,33 +97,11 @@ func (s *builder) reviewOf(page string, domains []*review.Domain) view {
 	return v
 }
 
-// checkParts returns the checks of a domain, under the headings and the sentences that introduce them.
-func (s *builder) checkParts(v *reviewPage, d *review.Domain) []checkPart {
-	var parts []checkPart
-	for _, g := range d.Groups() {
-		if parts == nil || g.Heading != "" {
-			parts = append(parts, checkPart{Heading: g.Heading})
-		}
-		group := checkGroup{Introduction: textWithCode(g.Introduction.Text, g.Introduction.Code)}
-		for _, p := range g.Principles {
-			group.Checks = append(group.Checks, s.principleCheck(v, p))
-		}
-		last := &parts[len(parts)-1]
-		last.Groups = append(last.Groups, group)
-	}
-	if len(d.Other.Violations) > 0 {
-		other := checkGroup{Checks: []check{s.newCheck(v, "Other mistakes", d.Other)}}
-		parts = append(parts, checkPart{Groups: []checkGroup{other}})
-	}
-	return parts
-}
-
 func (s *builder) principleCheck(v *reviewPage, p *review.Principle) check {
 	d := p.Document
-	out := s.newCheck(v, textWithCode(p.Title, p.TitleCode), p.Mistakes)
+	out := s.newCheck(v, textWithCode(p.Title, nil), p.Mistakes)
 	out.Citation = p.Citation
 	out.URL = s.PrincipleLink(v.url, p.Principle)
-	out.Label = p.Label()
 	out.Source = s.checkSource(d, p.TitleSpan.Start)
 	out.Lead = textWithCode(p.Lead.Text, p.Lead.Code)
 	if p.Lead.Continuation.Len() > 0 {

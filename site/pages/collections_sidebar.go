@@ -12,7 +12,7 @@ func (s *builder) collectionsSide(url string) *side {
 	var collections groups[row]
 	for _, d := range s.largestDomains() {
 		title := collectionTitle(d.Collection)
-		collections.add(title, title, row{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d)})
+		collections.add(title, title, row{Text: catalog.DomainTitle(d), URL: s.documentLink(url, d.First)})
 	}
 	for _, guides := range s.guideTiles(url) {
 		collections.add(guides.ID, guides.Title, guides.Entries...)

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
-	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -27,8 +26,6 @@ type documentPage struct {
 	// ID is the anchor of the title. Heading is empty if the text has a title in raw HTML.
 	ID      string
 	Heading template.HTML
-	// Status is the status of a document whose rules aren't in force, or "".
-	Status string
 	// These are the primary principles, the other principles, and the cross-links of the derivation header.
 	Applies, Also, See []row
 	// Guides is nil, except on the first page of a domain.
@@ -44,8 +41,6 @@ type documentPage struct {
 	Derivation template.HTML
 	Origin     *origin
 	LinkedFrom []row
-	// Rules links to the pages of the selected rules, or is nil.
-	Rules *row
 }
 
 func (s *builder) document(d *corpus.Document) view {
@@ -53,12 +48,9 @@ func (s *builder) document(d *corpus.Document) view {
 	v := &documentPage{frame: s.frame(url, "document", s.nameOf(d), s.sectionOfSite(d))}
 	v.Kind = string(d.Kind)
 	v.Heading = s.headingOf(d, url)
-	if len(d.LeftOut) > 0 {
-		v.Status = plaintext.Shorten(d.Status().Text, 200)
-	}
 	v.Contents = s.contents(d)
 	switch {
-	case d.InFormatDomain():
+	case d.Domain != nil:
 		s.inDomain(v, d, url)
 	case url == s.matrixURL(), url == s.coverageURL():
 		s.navigateMatrix(v.frame)
@@ -88,7 +80,6 @@ func (s *builder) document(d *corpus.Document) view {
 	v.allowDiagramsIn(v.Text)
 	v.Origin = s.originOf(d)
 	v.LinkedFrom = s.linkedFrom(d, url)
-	v.Rules = s.rulesLink(d, url)
 	if d.Visibility() == corpus.Unlisted {
 		v.NoIndex = true
 		v.Twin = ""
@@ -97,10 +88,9 @@ func (s *builder) document(d *corpus.Document) view {
 	return v
 }
 
-// A rowFilter has the data for the template of the filter. It has no groups.
+// A rowFilter has the data for the template of the filter.
 type rowFilter struct {
 	Filter, Root string
-	Groups       groups[row]
 }
 
 // childTiles lists the entries of a section if its page has no text.
@@ -139,7 +129,7 @@ func (s *plan) nameOf(d *corpus.Document) string {
 // sectionOfSite returns the entry of the top bar that a document belongs to.
 func (s *builder) sectionOfSite(d *corpus.Document) string {
 	switch {
-	case d.InFormatDomain(), len(d.Selected) > 0:
+	case d.Domain != nil:
 		return inDomains
 	case d == s.Corpus.Core, s.DocumentURL(d) == s.matrixURL(), s.DocumentURL(d) == s.coverageURL():
 		return inMatrix

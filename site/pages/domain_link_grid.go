@@ -70,7 +70,7 @@ func (s *plan) linkGrid(url string) linkGrid {
 	for from := range slices.Chunk(domains, perRow) {
 		r := group[linkCell]{Title: catalog.DomainTitle(from[0]), Entries: make([]linkCell, size)}
 		if len(from) == 1 {
-			r.URL = s.domainLink(url, from[0])
+			r.URL = s.documentLink(url, from[0].First)
 		} else {
 			r.Title += " … " + catalog.DomainTitle(from[len(from)-1])
 		}

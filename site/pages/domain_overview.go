@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -61,25 +60,18 @@ func subjectOf(d *corpus.Document) string {
 var sectionNumber = regexp.MustCompile(`^\d+\. `)
 
 // describeDomain returns the first sentence of a domain's introduction. Without one, it counts the principles, and
-// names the guides, or the sections that have the selected rules.
+// names the guides.
 func (s *plan) describeDomain(d *corpus.Domain) string {
 	const few = 4
-	summary := catalog.Summary(d.First)
-	if summary != "" && !d.Selected() {
+	if summary := catalog.Summary(d.First); summary != "" {
 		return summary
 	}
-	label := "Guides"
-	parts := xslices.Map(guidesOf(d), s.NameIn)
-	if d.Selected() {
-		label = "Sections"
-		captions := xslices.Map(d.Principles, (*corpus.Principle).Caption)
-		parts = slices.Compact(slices.DeleteFunc(captions, func(caption string) bool { return caption == "" }))
-	}
+	guides := xslices.Map(guidesOf(d), s.NameIn)
 	size := count(len(d.Principles), "principle")
-	if len(parts) == 0 {
+	if len(guides) == 0 {
 		return size
 	}
-	return size + ". " + label + ": " + firstFew(parts, few)
+	return size + ". Guides: " + firstFew(guides, few)
 }
 
 // guidesOf returns the documents of a domain that apply its principles.

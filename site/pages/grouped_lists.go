@@ -56,4 +56,4 @@ func idIn(d *corpus.Domain, p *corpus.Principle) string {
 }
 
 // isOverview reports whether a document defines the principles of its domain.
-func isOverview(d *corpus.Document) bool { return d.InFormatDomain() && d == d.Domain.First }
+func isOverview(d *corpus.Document) bool { return d.Domain != nil && d == d.Domain.First }

@@ -66,9 +66,9 @@ func (s *builder) home() view {
 	if d := s.HomeDocument(); d != nil {
 		s.homeText(p, d)
 	}
-	if !s.Corpus.UsesFormat() {
+	if !s.Corpus.HasDomains() {
 		p.Headline = cmp.Or(p.Headline, s.Title)
-		p.Groups = append(s.homeDomains(), s.homeContents()...)
+		p.Groups = s.homeContents()
 		s.navigate(p.frame, s.HomeDocument(), url)
 		return p
 	}
@@ -85,7 +85,7 @@ func (s *builder) home() view {
 	p.Chain = s.homeChain()
 	p.Examples = s.homeExamples(p.Chain)
 	s.homeCores(p)
-	if d := s.onlyDomain(); d != nil && !d.Selected() {
+	if d := s.onlyDomain(); d != nil {
 		p.Overview = s.domainOverview(d, url)
 		p.Groups = s.withGuides(nil)
 	} else {
@@ -302,7 +302,7 @@ func (s *plan) largestDomains() []*corpus.Domain {
 
 // domainRow links to a domain, with a sentence about it.
 func (s *builder) domainRow(d *corpus.Domain, url string) row {
-	return row{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d), Below: s.describeDomain(d)}
+	return row{Text: catalog.DomainTitle(d), URL: s.documentLink(url, d.First), Below: s.describeDomain(d)}
 }
 
 // firstFew joins the first names of a list, and counts the others: "A · B · C · 4 more".
@@ -318,7 +318,7 @@ func (s *builder) homeQuestions(url string) []row {
 	var out []row
 	for _, d := range s.Corpus.DocumentsWithColumn("persona") {
 		for _, t := range d.Tables {
-			if d.InFormatDomain() || len(t.Header) < 2 || !strings.EqualFold(t.Header[0].Prose.Text, "Persona") {
+			if d.Domain != nil || len(t.Header) < 2 || !strings.EqualFold(t.Header[0].Prose.Text, "Persona") {
 				continue
 			}
 			for _, r := range t.Rows {

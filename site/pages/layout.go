@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/matrix"
 	"atelier/site/catalog"
@@ -232,10 +233,8 @@ func (s *builder) bar(root, section string) []row {
 	if d := s.onlyDomain(); d != nil {
 		const maxLength = 24 // the bar has one line
 		text := plaintext.Shorten(catalog.DomainTitle(d), maxLength)
-		if d.Selected() {
-			text = "Principles" // its title is often that of the site
-		}
-		domain = []row{{Text: text, URL: root + routes.EscapePath(s.domainURL(d)), Current: section == inDomains}}
+		url := root + routes.EscapePath(s.DocumentURL(d.First))
+		domain = []row{{Text: text, URL: url, Current: section == inDomains}}
 	}
 	return append(domain, siteLinks(root, section, []siteLink{
 		{inDomains, s.index.Domains},
@@ -248,7 +247,7 @@ func (s *builder) bar(root, section string) []row {
 
 // docsURL returns the start page of the docs folder next to the principles, or "".
 func (s *builder) docsURL() string {
-	if d := s.Corpus.Document("docs/README.md"); d != nil && s.Corpus.UsesFormat() {
+	if d := s.Corpus.Document("docs/README.md"); d != nil && s.Corpus.HasDomains() {
 		return s.DocumentURL(d)
 	}
 	return ""
@@ -329,13 +328,9 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 	if s.index.Domains != "" {
 		out.Up = &row{Text: "All domains", URL: routes.Relative(url, s.index.Domains, "")}
 	}
-	if d.Selected() {
-		out.Links = []row{{Text: "All its principles", URL: s.domainLink(url, d)}}
-	} else {
-		for _, doc := range nearby(d.Documents, func(doc *corpus.Document) bool { return s.DocumentURL(doc) == url }) {
-			link := row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.DocumentURL(doc) == url}
-			out.Links = append(out.Links, link)
-		}
+	for _, doc := range nearby(d.Documents, func(doc *corpus.Document) bool { return s.DocumentURL(doc) == url }) {
+		link := row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.DocumentURL(doc) == url}
+		out.Links = append(out.Links, link)
 	}
 	if rules {
 		out.Rules = s.sideRules(d, url, 0)
@@ -345,38 +340,22 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 
 // sideRules returns the sidebar's links to the principles of a domain, around the one with an index.
 func (s *plan) sideRules(d *corpus.Domain, url string, index int) []row {
-	var out []row
-	for _, p := range around(d.Principles, index) {
-		page, _ := s.Routes.Principle(p)
-		link := s.PrincipleLink(url, p)
-		out = append(out, row{Text: sideTitle(p), Number: sideNumber(p), URL: link, Current: page == url})
-	}
-	return out
-}
-
-// sideTitle shortens the titles that are whole sentences.
-func sideTitle(p *corpus.Principle) string {
-	const maxLength = 70
-	return plaintext.Shorten(p.Title, maxLength)
-}
-
-// sideNumber returns the number of a principle, or the written id of a selected rule if it fits next to the title.
-func sideNumber(p *corpus.Principle) string {
-	const maxLength = 8
-	switch id := catalog.ShownID(p); {
-	case !p.Domain.Selected():
-		return fmt.Sprint(p.Number)
-	case len(id) <= maxLength:
-		return id
-	}
-	return ""
+	const maxTitleLength = 70
+	return xslices.Map(around(d.Principles, index), func(p *corpus.Principle) row {
+		return row{
+			Text:    plaintext.Shorten(p.Title, maxTitleLength),
+			Number:  fmt.Sprint(p.Number),
+			URL:     s.PrincipleLink(url, p),
+			Current: routes.PrinciplePage(p) == url,
+		}
+	})
 }
 
 // addSiteSide gives a page that belongs to no section the sidebar of the whole site: its documents, its only domain,
 // or its domains.
 func (s *builder) addSiteSide(f *frame) {
 	switch {
-	case !s.Corpus.UsesFormat():
+	case !s.Corpus.HasDomains():
 		s.navigate(f, nil, f.url)
 	case s.onlyDomain() != nil:
 		f.Side = s.domainSide(s.onlyDomain(), f.url, true)

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"atelier/internal/corpus"
-	"atelier/site/catalog"
 	"atelier/site/routes"
 )
 
@@ -17,7 +16,7 @@ func (s *builder) contentPages() []Page {
 	}
 	for _, d := range s.Corpus.Domains {
 		for i, p := range d.Principles {
-			if !catalog.HasOwnPage(p) {
+			if p.IsDuplicate() {
 				continue
 			}
 			out = append(out, Page{
@@ -65,11 +64,7 @@ func (s *builder) collections() []Page {
 		}
 	}
 	for _, d := range s.Corpus.Domains {
-		if d.Selected() {
-			add(routes.RuleListPage(d), func(s *builder) view { return s.ruleList(d) })
-		} else {
-			add(routes.PrintPage(d), func(s *builder) view { return s.printDomain(d) })
-		}
+		add(routes.PrintPage(d), func(s *builder) view { return s.printDomain(d) })
 	}
 	if !routes.HasDocumentAt(s.Corpus, routes.CoveragePage(s.Corpus)) {
 		add(s.coverageURL(), (*builder).coveragePage)

@@ -166,9 +166,6 @@ func (p *placement) writeNoteLink(w *markup.Writer, ref *corpus.Reference, url s
 	}
 }
 
-// BlockID implements [markdown.Page].
-func (p *placement) BlockID(start int) string { return p.s.BlockID(p.doc, start) }
-
 // Table implements [markdown.Page]. A hand-written table of the matrix becomes a grid.
 func (p *placement) Table(line int) (template.HTML, bool) {
 	if p.doc != p.s.Corpus.Matrix {

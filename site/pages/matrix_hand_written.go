@@ -25,7 +25,7 @@ func (s *builder) hasHandWrittenMatrix() bool {
 // lacksMatrixBlock reports whether a document is the matrix, and has no block in whose place the grid would be.
 func (s *builder) lacksMatrixBlock(d *corpus.Document) bool {
 	isGrid := func(g *parse.Generated) bool { return g.Name == matrix.Principles }
-	return d == s.Corpus.Matrix && s.Corpus.UsesFormat() && !slices.ContainsFunc(d.Generated, isGrid)
+	return d == s.Corpus.Matrix && s.Corpus.HasDomains() && !slices.ContainsFunc(d.Generated, isGrid)
 }
 
 // handWrittenGrid renders the table of the matrix that starts at an offset. The result is false if it isn't a table
@@ -102,7 +102,7 @@ func (s *builder) ruleWithReason(page string, p *corpus.Principle, trace *corpus
 func (s *builder) remainingGrids(page string) template.HTML {
 	var w markup.Writer
 	columns := s.columns(page)
-	for _, d := range s.Corpus.FormatDomains() {
+	for _, d := range s.Corpus.Domains {
 		if isLanguage(d) || d.HasMatrixRows() {
 			continue
 		}

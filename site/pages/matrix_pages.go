@@ -22,7 +22,7 @@ type gatheredPage struct {
 
 // generated renders a generated block from the model, so that it has links and accessible table headers.
 func (s *builder) generated(name, page string) template.HTML {
-	domains := slices.DeleteFunc(s.Corpus.FormatDomains(), isLanguage)
+	domains := slices.DeleteFunc(slices.Clone(s.Corpus.Domains), isLanguage)
 	switch name {
 	case matrix.Principles:
 		if routes.SplitsIndexPages(s.Corpus) { // the page of each domain has its rules
@@ -38,7 +38,7 @@ func (s *builder) generated(name, page string) template.HTML {
 		return s.execute("coverage", table)
 	case matrix.Languages:
 		guides := matrix.GuideLanguages(s.Corpus)
-		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.FormatDomains(), isLanguage), guides...))
+		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.Domains, isLanguage), guides...))
 		if len(guides) > 0 {
 			table.Note = matrix.GuidesNote
 		}
@@ -65,10 +65,10 @@ func (s *builder) coverageURL() string { return s.tableURL(routes.CoveragePage(s
 // tableURL returns the URL of the document that replaces a page about core principles. Otherwise, it returns the
 // page itself if there is enough to show, or "".
 func (s *builder) tableURL(page string, minDomains int) string {
-	if d := s.Corpus.Document(routes.MarkdownURL(page)); d != nil && s.Corpus.UsesFormat() {
+	if d := s.Corpus.Document(routes.MarkdownURL(page)); d != nil && s.Corpus.HasDomains() {
 		return s.DocumentURL(d)
 	}
-	if len(s.Columns()) == 0 || len(s.Corpus.FormatDomains()) < minDomains {
+	if len(s.Columns()) == 0 || len(s.Corpus.Domains) < minDomains {
 		return ""
 	}
 	return page
@@ -119,7 +119,7 @@ func (s *builder) navigateMatrix(f *frame) {
 	if f.url != s.matrixURL() || routes.SplitsIndexPages(s.Corpus) || s.onlyDomain() != nil {
 		return
 	}
-	for _, d := range s.Corpus.FormatDomains() {
+	for _, d := range s.Corpus.Domains {
 		if !isLanguage(d) && !d.HasMatrixRows() {
 			anchor := "#A-in-" + routes.DomainSlug(s.Corpus, d)
 			f.Contents = append(f.Contents, row{Text: catalog.DomainTitle(d), URL: anchor})
@@ -159,7 +159,7 @@ func (s *builder) matrixRule(page string, p *corpus.Principle, columns []row) ma
 func (s *builder) matrixTable(page string) matrixTable {
 	t := matrixTable{Columns: s.columns(page)}
 	languages := 0
-	for _, d := range s.Corpus.FormatDomains() {
+	for _, d := range s.Corpus.Domains {
 		if isLanguage(d) {
 			languages += len(d.Principles)
 			continue
@@ -238,7 +238,7 @@ func (s *builder) coverage(page, label string, domains []*corpus.Domain) coverag
 	t.All.Cells = make([]int, len(t.Columns))
 	for _, d := range domains {
 		r := coverageRow{
-			row:        row{Text: catalog.DomainTitle(d), URL: s.domainLink(page, d)},
+			row:        row{Text: catalog.DomainTitle(d), URL: s.documentLink(page, d.First)},
 			Principles: len(d.Principles),
 			Documents:  len(d.Documents),
 			Cells:      make([]int, len(t.Columns)),
@@ -278,7 +278,7 @@ func (s *builder) coveragePage() view {
 
 // wholeCoverage renders the coverage of all domains and languages, with its gaps.
 func (s *builder) wholeCoverage(page string) template.HTML {
-	table := s.coverage(page, "Domain", s.Corpus.FormatDomains())
+	table := s.coverage(page, "Domain", s.Corpus.Domains)
 	table.Gaps = s.gaps(page)
 	return s.execute("coverage", table)
 }

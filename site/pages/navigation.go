@@ -63,7 +63,7 @@ func (s *builder) homeContents() []homeGroup {
 	var rows []row
 	isOrdinary := func(page *nav.Node) bool { return page.Document.Kind == corpus.KindPage }
 	for _, n := range s.Navigation().Root.Children {
-		if s.Corpus.UsesFormat() && !slices.ContainsFunc(n.Pages(), isOrdinary) {
+		if s.Corpus.HasDomains() && !slices.ContainsFunc(n.Pages(), isOrdinary) {
 			continue
 		}
 		tile := s.nodeTile(n, routes.HomePage)

@@ -24,7 +24,7 @@ const (
 func passagesOf(d *parse.Document, principles []*parse.Definition) map[int][]markdown.Passage {
 	out := map[int][]markdown.Passage{}
 	for _, def := range slices.Concat(principles, d.Cores) {
-		lead := d.LeadOf(def)
+		lead := d.Lead(def.Statement)
 		first := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.Start >= def.Statement.Start })
 		for i, b := range d.Blocks[first:] {
 			if b.Span.Start >= def.Statement.End {

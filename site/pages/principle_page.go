@@ -27,10 +27,7 @@ type principlePage struct {
 	CitedBy []row
 	// BuildsOn are the principles of other domains that its text refers to.
 	BuildsOn []row
-	// Source links a selected rule to its place in its document. LongTitle means that its title needs smaller type.
-	Source    *row
-	LongTitle bool
-	Origin    *origin
+	Origin   *origin
 }
 
 // A breakRow is a violation of the checklist.
@@ -48,9 +45,9 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	url := routes.PrinciplePage(p)
 	d := p.Domain
 	v := &principlePage{frame: s.frame(url, "principle", p.Title, inDomains)}
-	v.Title = catalog.Brief(p.Title) + " · " + strings.TrimSpace(catalog.DomainTitle(d)+" "+catalog.ShownID(p))
+	v.Title = catalog.Brief(p.Title) + " · " + catalog.DomainTitle(d) + " " + p.ID()
 	v.Description = plaintext.Shorten(p.Lead().Text, 160)
-	v.Crumbs = []row{{Text: catalog.DomainTitle(d), URL: s.domainLink(url, d)}, {Text: p.ID()}}
+	v.Crumbs = []row{{Text: catalog.DomainTitle(d), URL: s.documentLink(url, d.First)}, {Text: p.ID()}}
 	v.Side = s.domainSide(d, url, false)
 	v.Side.Rules = s.sideRules(d, url, index)
 	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
@@ -71,9 +68,6 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.CitedBy = s.citedBy(p, url)
 	v.BuildsOn = s.buildsOn(p, url)
 	v.Contents = contentsOf(v)
-	if d.Selected() {
-		s.asSelectedRule(v, p)
-	}
 	if index > 0 {
 		v.Previous = s.principleRow(url, d.Principles[index-1], "")
 	}
@@ -146,7 +140,7 @@ func (s *builder) applyingSections(p *corpus.Principle, url string) (out groups[
 // titleFrom returns the title of a document as the pages of a domain show it.
 func (s *plan) titleFrom(d *corpus.Document, from *corpus.Domain) string {
 	switch {
-	case !d.InFormatDomain():
+	case d.Domain == nil:
 		return s.ShortTitle(d)
 	case d == d.Domain.First && d.Domain == from:
 		return "Overview"
@@ -220,7 +214,7 @@ func (s *builder) citedBy(p *corpus.Principle, url string) []row {
 	seen := map[string]bool{}
 	for _, ref := range s.Corpus.Citations(p) {
 		d := ref.From
-		isElsewhere := d.Kind == corpus.KindGuide || (d.InFormatDomain() && d.Domain != p.Domain)
+		isElsewhere := d.Kind == corpus.KindGuide || (d.Domain != nil && d.Domain != p.Domain)
 		var link row
 		if other := s.citingPrinciples()[ref]; other != nil && other != p {
 			link = row{Text: idIn(nil, other), URL: s.PrincipleLink(url, other)}

@@ -44,7 +44,7 @@ func (s *builder) retiredPage(old routes.FormerPage, w io.Writer) error {
 	name := old.Retired.Former
 	current := routes.HomePage
 	if d := s.Corpus.DomainByName(name.Domain); d != nil {
-		current = s.domainURL(d)
+		current = s.DocumentURL(d.First)
 	}
 	return s.render(struct {
 		*frame

@@ -178,8 +178,7 @@ func (s *builder) target(ref *corpus.Reference) (page, fragment string, ok bool)
 	case ref.Status != corpus.Resolved || ref.Problem == corpus.NotPublished:
 		return "", "", false
 	case ref.Principle != nil:
-		page, fragment = s.Routes.Principle(ref.Principle)
-		return page, fragment, true
+		return routes.PrinciplePage(ref.Principle), "", true
 	case ref.Core != nil:
 		return routes.CorePage(ref.Core), "", true
 	case ref.Asset:

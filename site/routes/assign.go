@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
@@ -89,17 +88,6 @@ func Assign(c *corpus.Corpus) *Table {
 // Document returns the page of a document.
 func (t *Table) Document(d *corpus.Document) string { return t.documents[d] }
 
-// Principle returns the place of a principle: its page, or else its place in its document.
-func (t *Table) Principle(p *corpus.Principle) (page, fragment string) {
-	switch {
-	case HasPage(p):
-		return PrinciplePage(p), ""
-	case p.Form == "file":
-		return t.documents[p.Document], ""
-	}
-	return t.documents[p.Document], cmp.Or(RuleID(p), p.Section.Anchor)
-}
-
 // File returns the URL of a linked file, or "" if the file isn't published.
 func (t *Table) File(name string) string { return t.files[name] }
 
@@ -158,12 +146,8 @@ func (t *Table) reserve(c *corpus.Corpus) {
 		t.claim(MarkdownURL(page), what+", as Markdown")
 	}
 	for _, d := range c.Domains {
-		if d.Selected() {
-			t.claim(RuleListPage(d), "the list of the domain's rules")
-		} else {
-			t.claim(PrintPage(d), "the domain's print page")
-		}
-		for _, p := range xslices.Filter(d.Principles, HasPage) {
+		t.claim(PrintPage(d), "the domain's print page")
+		for _, p := range d.Principles {
 			withMarkdown(PrinciplePage(p), "the page for "+p.Name())
 		}
 	}

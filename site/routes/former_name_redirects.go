@@ -98,8 +98,7 @@ func (t *Table) successorPage(c *corpus.Corpus, now corpus.Name, last *corpus.Fo
 	case now.IsZero():
 		return FormerPage{Retired: last}
 	case p != nil:
-		page, _ := t.Principle(p)
-		return FormerPage{Target: page}
+		return FormerPage{Target: PrinciplePage(p)}
 	}
 	return FormerPage{Target: cmp.Or(t.documents[c.Document(now.Path)], HomePage)}
 }

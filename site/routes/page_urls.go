@@ -69,7 +69,7 @@ func wantedPage(c *corpus.Corpus, d *corpus.Document) string {
 	case "":
 		return base + ".html"
 	case "readme":
-		if hasIndex(c, path.Dir(d.Path)) || (folder == "." && c.UsesFormat()) {
+		if hasIndex(c, path.Dir(d.Path)) || (folder == "." && c.HasDomains()) {
 			return path.Join(folder, readmePage)
 		}
 	}
@@ -81,41 +81,8 @@ func hasIndex(c *corpus.Corpus, folder string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return c.Document(path.Join(folder, name)) != nil })
 }
 
-// HasPage reports whether a principle has a page of its own. A list item, a paragraph, a row, or a whole file has
-// none, because that page would only repeat it.
-func HasPage(p *corpus.Principle) bool {
-	return !slices.Contains([]string{"item", "paragraph", "row", "file"}, p.Form)
-}
-
-// RuleID returns the id that the site gives to the text of a rule that is a list item, a paragraph, or a row. For
-// other principles, it returns "".
-func RuleID(p *corpus.Principle) string {
-	switch {
-	case HasPage(p), p.Form == "file", p.Section.Block.InHTML:
-		return ""
-	case p.Domain != p.Document.Domain: // ids are unique only within a domain
-		return "A-rule-" + p.Domain.Name + "/" + p.Anchor()
-	}
-	return "A-rule-" + p.Anchor()
-}
-
-// PrinciplePage returns the page of a principle that has one. To link to any principle, use [Table.Principle].
-// Selected rules have their own folder, because their ids may be the names of the documents around them.
-func PrinciplePage(p *corpus.Principle) string {
-	if !p.Domain.Selected() {
-		return path.Join(p.Domain.Path, p.Anchor()+".html")
-	}
-	name := p.Anchor() + ".html"
-	if name == HomePage {
-		name = "index~.html" // no id has a tilde
-	}
-	return path.Join(path.Dir(RuleListPage(p.Domain)), name)
-}
-
-// RuleListPage returns the page that lists the selected rules of a domain.
-func RuleListPage(d *corpus.Domain) string {
-	return path.Join("r", d.Name, HomePage)
-}
+// PrinciplePage returns the page of a principle.
+func PrinciplePage(p *corpus.Principle) string { return path.Join(p.Domain.Path, p.Anchor()+".html") }
 
 // CorePage returns the page of a core principle.
 func CorePage(c *corpus.Core) string {

@@ -25,7 +25,7 @@ func siteAddressTaken(p *check.Pass) {
 	for _, clash := range routes.Assign(p.Corpus).Clashes() {
 		switch {
 		case clash.Alias != "":
-			if p.Corpus.UsesFormat() { // other tools also use this key
+			if p.Corpus.HasDomains() { // other tools also use this key
 				takenAlias(p, clash)
 			}
 		case clash.Document == nil:

@@ -31,8 +31,6 @@ type Config struct {
 	// Collections are globs of the documents, relative to the root. The part
 	// before the first wildcard is the collection's folder.
 	Collections []string
-	// Principles select rules in documents that don't have atelier's own format.
-	Principles []Selector
 	// Pages are globs of the other documents. The manifest, the roadmap, and the folders of generated blocks are
 	// always read.
 	Pages []string
@@ -224,12 +222,6 @@ func (c *Config) listFiles(files []string) {
 	}
 }
 
-// LiteralGlob returns a glob that matches only one path. It uses character classes, because the settings allow no
-// backslashes.
-func LiteralGlob(name string) string {
-	return strings.NewReplacer("*", "[*]", "?", "[?]", "[", "[[]", "{", "[{]", "}", "[}]").Replace(name)
-}
-
 // literal escapes the special characters of a glob.
 var literal = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "{", `\{`)
 
@@ -248,6 +240,9 @@ func (c *Config) WithFiles(files []string) *Config {
 
 // FormerNamesFile returns the path of the manifest. Plain Markdown has none, except to record former names.
 func (c *Config) FormerNamesFile() string { return cmp.Or(c.Manifest, "MANIFEST.md") }
+
+// PrinciplesFile is the name of the document that defines the principles of a domain.
+const PrinciplesFile = "first-principles.md"
 
 // PrinciplesOf returns the file with the principles of the domain in a folder.
 func PrinciplesOf(folder string) string { return path.Join(folder, PrinciplesFile) }
@@ -410,9 +405,6 @@ func (c *Config) Values() []Value {
 	}
 	for _, rule := range slices.Sorted(maps.Keys(c.Severity)) {
 		values = append(values, Value{"severity." + rule, c.Severity[rule].String(), ""})
-	}
-	for _, s := range c.Principles {
-		values = append(values, Value{"principles", list(s.Lines()), ""})
 	}
 	for _, e := range c.Exceptions {
 		values = append(values, Value{"exceptions", fmt.Sprintf("%s %s: %s", e.Item, e.Extent(), e.Reason), ""})

@@ -228,8 +228,6 @@ func TestSchema(t *testing.T) {
 			text.WriteString("maxMegabytes: 1\n")
 		case "exceptions":
 			text.WriteString("exceptions: [{item: a, reason: b, until: never}]\n")
-		case "principles":
-			text.WriteString("principles: [{files: [a, \"!b\"], each: h2, with: id, under: a, skip: [b], domain: c}]\n")
 		case "manifest", "roadmap":
 			text.WriteString(k.name + ": a.md\n")
 		default:

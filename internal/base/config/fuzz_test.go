@@ -7,7 +7,7 @@ import (
 
 // FuzzParse checks that every input results in a usable configuration or in an error with a place.
 func FuzzParse(f *testing.F) {
-	f.Add("collections: ['docs/**/*.{md,markdown}']\nexclude: [a.md]\nprinciples: [{files: docs/*.md, each: h2, skip: [a]}]\n")
+	f.Add("collections: ['docs/**/*.{md,markdown}']\nexclude: [a.md]\n")
 	f.Add("severity:\n  link: off\nignores:\n  - rule: link/dangling\n    paths: [a.md]\n    reason: old\n")
 	f.Add("site:\n  title: &a !!str T\n  baseURL: https://example.org/\n  synonyms: {a: [*a]}\npaths: {src/**: api}\n")
 	f.Add("manifest: |\n  M.md\n? uncheckedLinks\n: [../1]\n---\n")

@@ -123,7 +123,6 @@ var keys = []key{
 	{"pages", func(r *reader, n ast.Node) { r.globs(n, "pages", &r.config.Pages) }},
 	{"paths", (*reader).codePaths},
 	{"phase", func(r *reader, n ast.Node) { r.existing(n, "file", "phase", &r.config.Phase) }},
-	{"principles", (*reader).principles},
 	{"review", func(r *reader, n ast.Node) { r.existing(n, "folder", "review", &r.config.Review) }},
 	{"roadmap", func(r *reader, n ast.Node) { r.existing(n, "file", "roadmap", &r.config.Roadmap) }},
 	{"severity", (*reader).severity},

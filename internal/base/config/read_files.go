@@ -24,11 +24,7 @@ func (c *Config) Documents() []string {
 // NamedDocuments is like [Config.Documents], but leaves out [EveryFile] as a glob of pages.
 func (c *Config) NamedDocuments() []string {
 	pages := slices.DeleteFunc(slices.Clone(c.Pages), func(glob string) bool { return glob == EveryFile })
-	globs := slices.Concat(c.Collections, pages)
-	for _, s := range c.Principles {
-		globs = append(globs, s.Included()...)
-	}
-	return append(globs, c.Manifest, c.Roadmap, c.Matrix+"/**/*.md", c.Review+"/**/*.md")
+	return append(slices.Concat(c.Collections, pages), c.Manifest, c.Roadmap, c.Matrix+"/**/*.md", c.Review+"/**/*.md")
 }
 
 // IsOtherFolder reports whether a folder is read only because every Markdown file is. No setting leads into it,

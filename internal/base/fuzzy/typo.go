@@ -52,24 +52,3 @@ func keepLower(text string, keep func(rune) bool) string {
 		return unicode.ToLower(r)
 	}, text)
 }
-
-// Closest is like [Nearest], but also returns a candidate that isn't a typo: the one that shares the most words with
-// the name, or else the most letters. It returns "" only if there are no candidates.
-func Closest(name string, candidates []string) string {
-	const longest = 100 // the distance, in characters, above which all candidates are equally far
-	if near := Nearest(name, candidates); near != "" {
-		return near
-	}
-	words := CountWords(strings.ReplaceAll(name, "-", " "))
-	best := ""
-	bestScore := -1.0
-	for _, candidate := range candidates {
-		score := words.Similarity(CountWords(strings.ReplaceAll(candidate, "-", " ")))
-		score += 0.01 / float64(1+EditDistance(name, candidate, longest))
-		if score > bestScore {
-			best = candidate
-			bestScore = score
-		}
-	}
-	return best
-}

@@ -35,12 +35,9 @@ func (v Verification) Lines() []string {
 func Verify(f *Findings) Verification {
 	v := &verifier{Findings: f, ignored: map[string]bool{}}
 	var counts []string
-	switch {
-	case v.Corpus.UsesFormat():
+	if f.Corpus.HasDomains() {
 		counts = slices.Concat(v.traces(), v.matrix(), v.links())
 		v.numbersWithoutDomain()
-	case v.Corpus.HasDomains():
-		counts = v.citations()
 	}
 	v.uncheckedParts()
 	if skipped := SkippedSyntax(f.Corpus); skipped != "" {
@@ -82,7 +79,7 @@ func (v *verifier) reads(rule string, d *corpus.Document) bool {
 func (v *verifier) traces() []string {
 	traces := 0
 	domains := map[*corpus.Domain]bool{}
-	for _, d := range v.Corpus.FormatDomains() {
+	for _, d := range v.Corpus.Domains {
 		for _, p := range d.Principles {
 			if v.reads("trace/missing", d.First) && len(p.CoreNumbers()) > 0 {
 				traces++
@@ -102,7 +99,7 @@ func (v *verifier) traces() []string {
 
 func (v *verifier) matrix() (counts []string) {
 	traces := 0
-	for _, d := range v.Corpus.FormatDomains() {
+	for _, d := range v.Corpus.Domains {
 		for _, p := range d.Principles {
 			if len(p.MatrixRows) > 0 && v.reads("trace/matrix-mismatch", v.Corpus.Matrix) {
 				traces += len(p.MatrixRows)
@@ -183,21 +180,6 @@ func (v *verifier) links() []string {
 		v.lacksSince = true
 	}
 	return []string{plaintext.Count(verified, "link") + " between domains"}
-}
-
-// citations is the count for a tree that has only selected rules.
-func (v *verifier) citations() []string {
-	rules := 0
-	for _, d := range v.Corpus.Domains {
-		rules += len(d.Principles)
-	}
-	citations := 0
-	for ref := range v.Corpus.References() {
-		if ref.Principle != nil && ref.IsCitation() && v.reads("reference/undefined", ref.From) {
-			citations++
-		}
-	}
-	return []string{plaintext.Count(citations, "citation") + " of " + plaintext.Count(rules, "principle")}
 }
 
 func (v *verifier) numbersWithoutDomain() {

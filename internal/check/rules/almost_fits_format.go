@@ -18,7 +18,7 @@ import (
 // formatUnreadFile reports files that rules depend on, and that exist but aren't read.
 func formatUnreadFile(p *check.Pass) {
 	c := p.Corpus
-	if !c.UsesFormat() || c.Config.Plain {
+	if !c.HasDomains() || c.Config.Plain {
 		return
 	}
 	misnamed := p.Forward()
@@ -193,7 +193,7 @@ func unreadTable(c *corpus.Corpus, d *corpus.Document, t *parse.Table) *diag.Dia
 	found := diag.At(d.File, t.Header[0].Span, t.Name(0)).About(d.Path)
 	const message = "this looks like %s, but atelier doesn't check it"
 	switch {
-	case !d.InFormatDomain() || reportedAsMisnamed(c, d, t):
+	case d.Domain == nil || reportedAsMisnamed(c, d, t):
 		return nil
 	case looksLikeTrace(t):
 		return found.Say(message, "a trace table").

@@ -18,7 +18,7 @@ var idColumns = []corpus.Type{corpus.OwnPrinciple, corpus.CorePrinciples, corpus
 
 // formatLeftover reports the text in a list of ids that atelier would skip.
 func formatLeftover(p *check.Pass, d *corpus.Document) {
-	if !p.Corpus.IsStrict(d.Path) || d.Domain.Selected() {
+	if !p.Corpus.IsStrict(d.Path) {
 		return
 	}
 	if d.Domain != nil && len(d.Domain.Principles) == 0 {
@@ -31,7 +31,7 @@ func formatLeftover(p *check.Pass, d *corpus.Document) {
 			}
 			for _, row := range t.Rows {
 				cell := t.Cell(row, column.Name)
-				if cell == nil || len(d.SelectedCitedIn(cell)) > 0 {
+				if cell == nil {
 					continue
 				}
 				if v := d.ViolationRowAt(row.Span.Start); v != nil && d.Domain == nil && hasUnknownNumber(v) {

@@ -91,7 +91,8 @@ func mutualLinks(p *check.Pass) {
 		for _, x := range d.Crossings() {
 			isSettled := c.DirectionOf(d, x.OwnerPath) != corpus.Unordered ||
 				c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil
-			if isSettled || seen[x.OwnerPath] || d.Kind == corpus.KindGuide || lacksSince(c, d) || lacksSince(c, x.Owner) {
+			hasOwnFinding := lacksSince(c, d) || lacksSince(c, x.Owner)
+			if isSettled || hasOwnFinding || seen[x.OwnerPath] || d.Kind == corpus.KindGuide {
 				continue
 			}
 			seen[x.OwnerPath] = true

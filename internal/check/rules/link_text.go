@@ -66,7 +66,7 @@ func otherTarget(text string, shown, link *corpus.Reference) string {
 		// A principle may link to a document that explains it, but not to one of another domain.
 		differs = shown.Principle != nil &&
 			target.Domain != shown.Domain &&
-			(target.InFormatDomain() || target.Kind == corpus.KindCore)
+			(target.Domain != nil || target.Kind == corpus.KindCore)
 	case shown.Kind == corpus.ToDomain:
 		differs = !strings.HasPrefix(target.Path, path.Dir(shown.Path)+"/")
 	case shown.Kind == corpus.ToDocument:

@@ -89,7 +89,7 @@ func frontMatterMismatch(
 
 func manifestMissing(p *check.Pass) {
 	c := p.Corpus
-	domains := c.FormatDomains()
+	domains := c.Domains
 	m := c.ManifestDocument()
 	const consequence = "so atelier can't find every back-link"
 	const help = "list the documents or the domains, for example in a “| Path | Since |” table"

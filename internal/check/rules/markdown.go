@@ -60,7 +60,7 @@ func markdownDuplicateText(p *check.Pass, d *corpus.Document) {
 		same := commonText(file.Slice(source.Span{Start: above.Start, End: line.Start}), file.From(line.Start))
 		words := len(strings.Fields(same))
 		adjacent := strings.TrimSpace(file.Slice(source.Span{Start: above.Start + len(same), End: line.Start})) == ""
-		if (words >= aFewWords && adjacent) || (words >= manyWords && d.InFormatDomain()) {
+		if (words >= aFewWords && adjacent) || (words >= manyWords && d.Domain != nil) {
 			end = line.Start + len(same)
 			found := diag.At(file, line, text).Say("the text that starts with %s appears twice", InQuotes(text)).
 				Help("remove one copy").See(file, above, "the first copy")
@@ -104,14 +104,11 @@ func proseLines(d *corpus.Document) iter.Seq[int] {
 func markdownFrontMatter(p *check.Pass) {
 	p.Forward()
 	eachDocument(malformedAliases)(p)
-	for _, d := range p.Corpus.Documents {
-		if d.Domain == nil || (d != d.Domain.First && !d.Domain.Selected()) {
-			continue
-		}
-		globs, key := d.DeclaredPaths()
-		for _, glob := range globs {
+	for _, domain := range p.Corpus.Domains {
+		d := domain.First
+		for _, glob := range d.DeclaredPaths() {
 			if problem := config.GlobProblem(glob); problem != "" {
-				p.Report(diag.At(d.File, d.Front.Keys[key], glob).
+				p.Report(diag.At(d.File, d.Front.Keys["paths"], glob).
 					Say("%s", problem).
 					Help("use a glob such as “src/**/*.go”"))
 			}

@@ -219,7 +219,7 @@ func unreadPrinciples(c *corpus.Corpus, d *corpus.Document) *diag.Diagnostic {
 	first := config.PrinciplesOf(folder)
 	return diag.At(d.File, TitleSpan(d), first).About(first, folder).
 		Say("atelier doesn't check the principles in this file because its name isn't “%s”", path.Base(first)).
-		Help("rename the file, or select its rules with the setting “principles” in atelier.yaml")
+		Help("rename the file")
 }
 
 // isSeparateTree reports whether a folder belongs to a separate corpus or to a built site.

@@ -67,10 +67,6 @@ func principleUndefined(p *check.Pass, doc *corpus.Document) {
 		if !citesUndefined(ref, corpus.ToPrinciple) || ref.Domain == nil || skipHeader(ref) {
 			continue
 		}
-		if ref.Domain.Selected() {
-			p.Report(undefinedSelected(ref))
-			continue
-		}
 		d := domainDefinitions(ref.Domain).undefined(ref)
 		if ref.Alternative != nil {
 			d.Help("correct the number, or write “%s” if you mean that principle", ref.Alternative.Name())
@@ -83,15 +79,6 @@ func principleUndefined(p *check.Pass, doc *corpus.Document) {
 		}
 		p.Report(d)
 	}
-}
-
-// undefinedSelected returns the finding for an id that has the prefix of selected rules.
-func undefinedSelected(ref *corpus.Reference) *diag.Diagnostic {
-	d := diag.At(ref.From.File, ref.Span, ref.Text).Say("there is no rule %s", ref.Text)
-	if ref.Role != corpus.InViolation {
-		d.Severity = diag.Warning
-	}
-	return d.Help("correct the id; if this isn't a citation, add the phrase to notCitations in atelier.yaml")
 }
 
 // continuesClause reports whether more words follow a title in the same clause or code span.
@@ -172,7 +159,7 @@ func joinedCitations(p *check.Pass, d *corpus.Document) {
 
 // principleMissingDomain reports the first bare number of a file whose domain is unknown.
 func principleMissingDomain(p *check.Pass, d *corpus.Document) {
-	if len(d.WithoutDomain) == 0 || len(p.Corpus.FormatDomains()) == 0 {
+	if len(d.WithoutDomain) == 0 || len(p.Corpus.Domains) == 0 {
 		return
 	}
 	m := d.WithoutDomain[0]

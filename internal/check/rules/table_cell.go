@@ -88,10 +88,6 @@ func (c *tableCell) suggest(found *diag.Diagnostic, right string, safe bool) {
 // explainPrinciple suggests the principle with the title in the cell.
 func (c *tableCell) explainPrinciple(found *diag.Diagnostic) {
 	d := c.table.Document.Domain
-	if d.Selected() {
-		found.Help("link to the rule, or name it by an id such as “SEC-001” or “%s 1.2”", d.Name)
-		return
-	}
 	if d == nil {
 		found.Tier = diag.TierComparisons // a missing or misnamed file with principles explains it
 		found.About(config.PrinciplesOf(path.Dir(c.table.Document.Path))).
@@ -209,12 +205,6 @@ func (c *tableCell) citesPrinciple() bool {
 // anti-pattern, which can also be in the first cell.
 func (c *tableCell) breached() bool {
 	d := c.table.Document
-	if len(d.SelectedCitedIn(c.Block)) > 0 {
-		return true
-	}
-	if d.Domain.Selected() {
-		return c.names(func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToPrinciple })
-	}
 	antiPattern := func(m *parse.Mention) bool {
 		if m.Kind != parse.SlugMention {
 			return false

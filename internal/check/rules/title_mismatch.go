@@ -24,7 +24,7 @@ type principleTitles struct {
 
 func readPrincipleTitles(c *corpus.Corpus) principleTitles {
 	out := principleTitles{byTitle: map[string]*corpus.Principle{}, longest: map[string]int{}}
-	for _, d := range c.FormatDomains() {
+	for _, d := range c.Domains {
 		for _, p := range d.Principles {
 			if first, _, isLonger := strings.Cut(p.Title, " "); isLonger && out.byTitle[p.Title] == nil {
 				out.byTitle[p.Title] = p
@@ -90,9 +90,6 @@ func readTitles(p *check.Pass, d *corpus.Document) []*titleCitations {
 		isNumber := ref.Kind == corpus.ToPrinciple || ref.Kind == corpus.ToCore
 		if !isNumber || (ref.Principle == nil && ref.Core == nil) || !ref.IsCitation() || skipHeader(ref) {
 			continue
-		}
-		if ref.Domain.Selected() {
-			continue // their titles are often whole sentences, which nobody repeats
 		}
 		file, def := citedDefinition(ref)
 		if sets[file] == nil {

@@ -1,24 +1,25 @@
 package agentfiles
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
 
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
-	"atelier/internal/feature/review"
 	"atelier/internal/parse"
 )
 
 // A background document defines no rules for the agent files, but an agent needs it in a review.
 type background struct {
-	*review.Source
+	*corpus.Document
 	label, name string
 }
 
 // listBackground returns the core document, the guides, and the hand-written checklists.
-func listBackground(c *corpus.Corpus, names uniqueNames) (all []background) {
+func listBackground(c *corpus.Corpus) (all []background) {
+	names := uniqueNames{}
 	for _, d := range c.Documents {
 		label := ""
 		switch {
@@ -32,25 +33,33 @@ func listBackground(c *corpus.Corpus, names uniqueNames) (all []background) {
 			continue
 		}
 		name := names.takeShort(parse.Slug(strings.ReplaceAll(source.TrimMarkdownExt(d.Path), "/", "-")))
-		all = append(all, background{&review.Source{Document: d}, label, name})
+		all = append(all, background{d, label, name})
 	}
 	return all
 }
 
 // isHandWrittenChecklist reports whether a file of the review folder is named like a checklist, and has a list or a
-// table outside of generated blocks. One with adopted rules has its pointer already.
+// table outside of generated blocks.
 func isHandWrittenChecklist(c *corpus.Corpus, d *corpus.Document) bool {
 	name, inFolder := strings.CutPrefix(d.Path, path.Clean(c.Config.Review)+"/")
 	isItem := func(b *parse.Block) bool { return !b.Generated && (b.Item != nil || b.Table != nil) }
 	return inFolder && strings.Contains(strings.ToLower(name), "checklist") && d.Published() &&
-		len(d.Selected) == 0 && slices.ContainsFunc(d.Blocks, isItem)
+		slices.ContainsFunc(d.Blocks, isItem)
 }
 
-// backgroundList returns a list that leads from a file to the background documents, or "".
+// backgroundList returns a list that leads from a file to the background documents, or "". If the corpus is in another
+// repository, it adds copies of them to the project, and leads there.
 func (r *renderer) backgroundList(from string) string {
 	var items []string
 	for _, d := range r.background {
-		items = append(items, "- "+d.label+": "+r.link(from, d.Source, d.name))
+		target := r.folder + d.Path
+		if r.detached {
+			target = detachedLayout.path(d.name)
+			text, err := r.locate(target).Copy(d.Document)
+			r.err = cmp.Or(r.err, err)
+			r.files = append(r.files, file{path: target, body: text})
+		}
+		items = append(items, "- "+d.label+": "+r.locate(from).Link(target))
 	}
 	return strings.Join(items, "\n")
 }

@@ -28,7 +28,7 @@ var tools = []tool{
 	{"agents-md", nil, (*renderer).agentsMD},
 	{"claude", []string{".claude", "CLAUDE.md"}, func(r *renderer) { r.skill(claudeSkill) }},
 	{"copilot", []string{".github/copilot-instructions.md", ".github/instructions"}, (*renderer).copilot},
-	{"cursor", []string{".cursor", ".cursorrules"}, (*renderer).cursor},
+	{"cursor", []string{".cursor", ".cursorrules"}, func(r *renderer) { r.domains(cursorLayout) }},
 	{"bugbot", []string{bugbotFile}, (*renderer).bugbot},
 }
 
@@ -70,7 +70,7 @@ type layout struct {
 var (
 	// The skills refer to these files. They have no limit, so they have all rules as they are written.
 	sharedLayout = layout{"", ".atelier/rules/*.md", noFrontMatter, 0, 0}
-	// These are copies of adopted and background documents, if the corpus is in another repository.
+	// These are copies of background documents, if the corpus is in another repository.
 	detachedLayout = layout{"", ".atelier/rules/documents/*.md", noFrontMatter, 0, 0}
 	// Bugbot gets these files only if its own file is too small.
 	bugbotLayout  = layout{"Bugbot", ".atelier/rules/bugbot/*.md", noFrontMatter, maxBugbotSize, 0}
@@ -108,30 +108,24 @@ func joinGlobs(globs []string) string {
 
 // A renderer collects the files of the chosen tools. A file can occur twice.
 type renderer struct {
-	// rules have atelier's own format, and adopted has the documents of all others.
 	rules      *review.Checklist
-	adopted    []adopted
 	background []background
 	// folder is the path from the project to the corpus: empty, or with a trailing slash.
 	folder string
 	// detached means that the corpus is in another repository.
 	detached bool
-	// editable means that the project has domains of its own in atelier's format.
+	// editable means that the project has the corpus, and the corpus has domains.
 	editable bool
 
 	files    []file
 	warnings []string
-	tooLong  []string // the documents without room in the files of the current tool
 	err      error
 }
 
 func newRenderer(c *corpus.Corpus, state State) *renderer {
-	all := review.NewRuleSet(c).All()
-	r := &renderer{rules: all.InFormat(), detached: state.External && state.Corpus == ""}
-	r.editable = !r.detached && len(c.FormatDomains()) > 0
-	names := uniqueNames{}
-	r.adopted = listAdopted(all, names)
-	r.background = listBackground(c, names)
+	r := &renderer{rules: review.NewRuleSet(c).All(), detached: state.External && state.Corpus == ""}
+	r.editable = !r.detached && len(c.Domains) > 0
+	r.background = listBackground(c)
 	if state.Corpus != "" {
 		r.folder = state.Corpus + "/"
 	}
@@ -176,12 +170,9 @@ var skillTemplate string
 // skill adds a review skill with an index and pointers, and the files that it refers to. The text of the rules
 // stays out of the skill, because [disableDirectives] would have to change their code.
 func (r *renderer) skill(name string) {
-	data := struct{ Index, Documents, Background, Folder, Example string }{
+	data := struct{ Index, Background, Folder, Example string }{
 		Index:  strings.TrimSpace(r.rules.Index()),
 		Folder: path.Dir(sharedLayout.glob),
-	}
-	if len(r.adopted) > 0 {
-		data.Documents = review.ReadDocuments + "\n" + strings.TrimSpace(r.pointers(name, r.adopted))
 	}
 	data.Background = r.backgroundList(name)
 	r.domains(sharedLayout)
@@ -222,11 +213,6 @@ func (r *renderer) examplePicks() string {
 	return strings.Join(names, "|")
 }
 
-func (r *renderer) cursor() {
-	r.domains(cursorLayout)
-	r.pointerFiles(cursorLayout)
-}
-
 // copilot adds the files for Copilot. It loads those without paths for every change.
 func (r *renderer) copilot() {
 	r.domains(copilotLayout)
@@ -236,16 +222,6 @@ func (r *renderer) copilot() {
 			always += len(d.Principles)
 		}
 	}
-	for _, d := range r.adopted {
-		f, fits := r.copyFile(copilotLayout, d)
-		if !fits {
-			f = r.pointerFile(copilotLayout, []adopted{d})
-		} else if len(d.Paths) == 0 {
-			always += len(d.Selected)
-		}
-		r.files = append(r.files, f)
-	}
-	r.warnOfPointers(copilotLayout.tool)
 	if always > maxCopilotRules {
 		r.warn("Copilot loads %d principles for every change, but GitHub advises starting with at most %d; "+
 			"limit them to some files with “paths”", always, maxCopilotRules)
@@ -264,16 +240,13 @@ func (r *renderer) bugbot() {
 	if len(r.rules.Domains) > 0 {
 		f.body += "\n" + r.rules.AgentText(r.locate(bugbotFile))
 	}
-	room := maxBugbotSize - roomForOwnText - len(f.block())
-	if copies, fit := r.allCopies(bugbotFile, room); fit && room >= 0 {
-		f.body += copies
-	} else {
+	if len(f.block()) > maxBugbotSize-roomForOwnText {
 		f.body = bugbotHead + "\n" + r.bugbotLinks()
 	}
 	r.files = append(r.files, f)
 }
 
-// bugbotLinks adds a file per domain or adopted document, and returns a list of them. Bugbot applies its limit to each
+// bugbotLinks adds a file per domain, and returns a list of them. Bugbot applies its limit to each
 // linked file separately, but these files share its limit for a whole review.
 func (r *renderer) bugbotLinks() string {
 	var list strings.Builder
@@ -284,24 +257,6 @@ func (r *renderer) bugbotLinks() string {
 		fmt.Fprintf(&list, "- [%s](../%s)\n", parse.Escape(path.Base(linked.path)), linked.path)
 		total += len(linked.block())
 	}
-	// Each document has room for its pointer, so the last ones never lack it.
-	reserved := 0
-	for _, d := range r.adopted {
-		reserved += len(d.Pointer(r.locate(bugbotFile).Link(r.folder + d.Path)))
-	}
-	room := maxBugbotTotal - roomForOwnText - list.Len() - reserved
-	for _, d := range r.adopted {
-		l.maxSize = max(1, min(maxBugbotSize, room-total))
-		if linked, fits := r.copyFile(l, d); fits {
-			linked.maxSize = maxBugbotSize
-			r.files = append(r.files, linked)
-			fmt.Fprintf(&list, "- [%s](../%s)\n", d.Label(r.locate(bugbotFile)), linked.path)
-			total += len(linked.block())
-		} else {
-			list.WriteString(r.pointer(bugbotFile, d))
-		}
-	}
-	r.warnOfPointers(l.tool)
 	total += list.Len()
 	if total > maxBugbotTotal {
 		r.warn("the rules have %d bytes, but Bugbot reads only %d per review; use fewer domains", total, maxBugbotTotal)
@@ -333,14 +288,10 @@ func (taken uniqueNames) takeShort(wanted string) string {
 	return taken.take(strings.ToValidUTF8(wanted[:min(len(wanted), maxName)], ""))
 }
 
-// domains adds and returns the files of all domains in atelier's own format.
+// domains adds and returns the files of all domains.
 func (r *renderer) domains(l layout) []file {
 	first := len(r.files)
 	names := uniqueNames{}
-	for _, d := range r.adopted {
-		names[d.name] = true
-		names[d.domain] = true
-	}
 	var missing shortfall
 	var start review.Detail
 	if r.rules.IsShort() {

@@ -119,43 +119,6 @@ func TestSkillHasNoDirectivesOrHiddenText(t *testing.T) {
 	}
 }
 
-// TestLongDocumentsGetPointers checks that a tool gets all of an adopted document or a pointer, and that the sync says so.
-func TestLongDocumentsGetPointers(t *testing.T) {
-	documents := map[string]string{"rules/short.md": "# Short\n\nThe end of short.\n", "rules/huge.md": "# Huge\n\n" + strings.Repeat("A line.\n", 4000)}
-	for n := range 5 {
-		documents[fmt.Sprintf("rules/long%d.md", n)] = "# Long\n\n" + strings.Repeat("Another line.\n", 1500) + "The end of long.\n"
-	}
-	cfg := config.Default()
-	cfg.Principles = []config.Selector{{Files: []string{"rules/*.md"}, Each: "file"}}
-	c, err := corpus.Load(t.Context(), corpustest.FS(documents), cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	plan, err := Sync(c, fstest.MapFS{}, State{Tools: []string{"copilot", "bugbot"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var copilot, bugbot string
-	for _, change := range plan.Changes {
-		if strings.HasPrefix(change.Path, ".github") {
-			copilot += string(change.New)
-		} else {
-			bugbot += string(change.New)
-		}
-	}
-	if !strings.Contains(copilot, "The end of short.") || strings.Contains(copilot, "line.") || strings.Count(copilot, "](../../rules/") != 6 {
-		t.Errorf("Copilot gets:\n%s", copilot)
-	}
-	if strings.Count(bugbot, "The end of") != 5 || strings.Count(bugbot, "](../rules/") != 2 || len(bugbot) > maxBugbotTotal {
-		t.Errorf("Bugbot gets %d bytes, with %d whole documents", len(bugbot), strings.Count(bugbot, "The end of"))
-	}
-	want := "the files for Copilot have no room for a copy of rules/huge.md, rules/long0.md, rules/long1.md, and 3 other documents, " +
-		"so they only point there\nthe files for Bugbot have no room for a copy of rules/huge.md and rules/long4.md, so they only point there"
-	if got := strings.Join(plan.Warnings, "\n"); got != want {
-		t.Errorf("the warnings are:\n%s", got)
-	}
-}
-
 // syncTree returns the files that a corpus gives to a project with a state.
 func syncTree(t *testing.T, documents map[string]string, state State) map[string]string {
 	t.Helper()

@@ -96,8 +96,6 @@ func Compare(before, after *corpus.Corpus) *Diff {
 	patternTarget := func(a *corpus.AntiPattern) target { return target{AntiPattern: a} }
 	compareAll(c, c.patterns, patternTarget, c.compareAntiPattern)
 	c.compareViolations()
-	c.compareTextAroundRules()
-	c.compareContexts()
 	c.compareRemainingText()
 	slices.SortStableFunc(c.Changes, compareChanges)
 	return c.Diff

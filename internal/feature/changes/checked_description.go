@@ -29,8 +29,6 @@ type revision struct {
 	files map[string]string
 	// domains are the domains of both revisions, by their current names.
 	domains map[string]*corpus.Domain
-	// scopedDocuments has the documents that both revisions have, for each domain whose documents have their own paths.
-	scopedDocuments map[string][]string
 	// dated are the paths of the documents in domains that both manifests list, and that have a Since in the base.
 	dated []string
 }
@@ -54,33 +52,13 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	current.dated = base.dated
 	base.domains = map[string]*corpus.Domain{}
 	current.domains = map[string]*corpus.Domain{}
-	base.scopedDocuments = map[string][]string{}
-	current.scopedDocuments = base.scopedDocuments
 	for _, old := range before.Domains {
 		if d := after.CurrentDomain(before.DomainKey(old)); d != nil {
 			base.domains[after.DomainKey(d)] = old
 			current.domains[after.DomainKey(d)] = d
-			isConfigured := len(before.ConfiguredPaths(old))+len(after.ConfiguredPaths(d)) > 0
-			if d.Selected() && len(d.Documents) > 1 && !isConfigured {
-				base.scopedDocuments[after.DomainKey(d)] = sharedDocuments(old, d)
-			}
 		}
 	}
 	return base, current
-}
-
-// sharedDocuments returns the paths of the documents that two revisions of a domain have.
-func sharedDocuments(old, now *corpus.Domain) (paths []string) {
-	had := map[string]bool{}
-	for _, d := range old.Documents {
-		had[d.Path] = true
-	}
-	for _, d := range now.Documents {
-		if had[d.Path] {
-			paths = append(paths, d.Path)
-		}
-	}
-	return paths
 }
 
 // describeChecks returns what atelier checks in a revision.
@@ -93,7 +71,7 @@ func describeChecks(r *revision) description {
 		"agent tools":        r.agentTools(),
 	}
 	for name, domain := range r.domains {
-		r.addScopes(d, name, domain)
+		d["paths of "+name] = r.scope(name, domain)
 	}
 	r.addSettings(d)
 	r.addIgnoreComments(d)
@@ -260,27 +238,14 @@ func (r *revision) acknowledgedLinks() *watchedList {
 	return list
 }
 
-// addScopes lists the globs of the code that reviews check against a domain, or against each of its documents.
-func (r *revision) addScopes(d description, name string, domain *corpus.Domain) {
-	documents := r.scopedDocuments[name]
-	if len(documents) == 0 {
-		d["paths of "+name] = r.scopeList("the domain "+rules.InQuotes(name), domain.First, r.corpus.Scope(domain))
-		return
-	}
-	scopes := r.corpus.DocumentScopes(domain)
-	for _, path := range documents {
-		d["paths of "+name+" "+path] = r.scopeList(rules.InQuotes(path), r.corpus.Document(path), scopes[path])
-	}
-}
-
-// scopeList returns the list for the globs of a subject. The document may declare them.
-func (r *revision) scopeList(subject string, document *corpus.Document, globs []string) *watchedList {
+// scope lists the globs of the code that reviews check against a domain.
+func (r *revision) scope(name string, domain *corpus.Domain) *watchedList {
 	list := &watchedList{removed: "stops applying %s", place: rules.AtSetting(r.current.Config, "paths", "")}
-	declared, _ := document.DeclaredPaths()
-	if slices.Equal(globs, declared) {
-		list.place = rules.AtFile(r.current, document.Path)
+	globs := r.corpus.Scope(domain)
+	if slices.Equal(globs, domain.First.DeclaredPaths()) {
+		list.place = rules.AtFile(r.current, domain.First.Path)
 	}
-	subject += " to "
+	subject := "the domain " + rules.InQuotes(name) + " to "
 	list.includesAll = len(globs) == 0 || slices.Contains(globs, "**")
 	if list.includesAll {
 		list.add("**", subject+"all source files", nil)

@@ -23,14 +23,6 @@ var Checks = check.Catalog{
 			Corpus:   changeDeletedInput,
 		},
 		{
-			Name:     "change/lost-id",
-			Summary:  "the id of a selected rule disappears, or now names another rule",
-			Severity: diag.Warning,
-			Tier:     diag.TierIndependent,
-			Stage:    check.StageChange,
-			Corpus:   changeLostID,
-		},
-		{
 			Name:     "change/redirected-citation",
 			Summary:  "an unchanged citation now names another principle",
 			Severity: diag.Error,

@@ -43,22 +43,14 @@ func (c *comparison) comparePrinciple(old, now target) {
 
 // definitions compares the id, title, and statement of a principle or a core.
 func (c *comparison) definitions(old, now target, before, after *parse.Definition) {
-	isSelected := old.Principle != nil && old.Principle.Domain.Selected()
-	isRetitled := plaintext.OneLine(before.Title) != plaintext.OneLine(after.Title)
-	switch {
-	case before.ID == after.ID:
-	case isSelected: // its id may repeat its title
-		c.changed(Renamed, old, now, before.ID, after.ID)
-	default:
+	if before.ID != after.ID {
 		c.changed(Renamed, old, now, before.ID+" "+before.Title, after.ID+" "+after.Title)
-	}
-	if isRetitled && (isSelected || before.ID == after.ID) {
+	} else if plaintext.OneLine(before.Title) != plaintext.OneLine(after.Title) {
 		c.changed(Retitled, old, now, before.Title, after.Title)
 	}
 	was := old.definition().document.StatementText(before)
 	is := now.definition().document.StatementText(after)
-	onlyTitleChanged := strings.Replace(was, before.Title, after.Title, 1) == is // an item's text includes its title
-	if !c.same(was, is) && !onlyTitleChanged {
+	if !c.same(was, is) {
 		c.changed(Reworded, old, now, was, is)
 	}
 }

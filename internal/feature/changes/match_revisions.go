@@ -76,7 +76,7 @@ func matchDocuments(before, after *corpus.Corpus) *match[corpus.Document] {
 	text := func(d *corpus.Document) string { return d.File.Text }
 	return m.byWords(text, alike, func(old, now *corpus.Document, similar float64) float64 {
 		switch {
-		case old.Kind != now.Kind, after.LeavesOut(old.Path):
+		case old.Kind != now.Kind:
 			return 0
 		case old.Title != "" && old.Title == now.Title:
 			return 1 + similar
@@ -102,16 +102,16 @@ func RenamedPaths(before, after *corpus.Corpus) map[string]string {
 	return out
 }
 
-// matchPrinciples pairs the selected rules, and the other principles within each pair of documents.
+// matchPrinciples pairs the principles within each pair of documents.
 func (c *comparison) matchPrinciples() *match[corpus.Principle] {
-	all := matchSelected(c.Old, c.New)
+	all := newMatch[corpus.Principle](nil, nil)
 	defined := map[*corpus.Document][]*corpus.Principle{}
-	for _, d := range c.New.FormatDomains() {
+	for _, d := range c.New.Domains {
 		defined[d.First] = d.Principles
 		all.added = append(all.added, d.Principles...)
 	}
 	text := func(p *corpus.Principle) string { return p.Document.StatementText(p.Definition) }
-	for _, d := range c.Old.FormatDomains() {
+	for _, d := range c.Old.Domains {
 		all.removed = append(all.removed, d.Principles...)
 		m := newMatch(d.Principles, defined[c.documents.now[d.First]]).byWords(text, nearlySame, rankPrinciples)
 		maps.Copy(all.now, m.now)
@@ -153,7 +153,7 @@ func (c *comparison) renames() *strings.Replacer {
 	}
 	for before, after := range c.documents.now {
 		path(strings.TrimSuffix(before.Path, ".md"), strings.TrimSuffix(after.Path, ".md"))
-		if before.Domain != nil && after.Domain != nil && !before.Domain.Selected() {
+		if before.Domain != nil && after.Domain != nil {
 			add(before.Domain.Path, after.Domain.Path)
 			for _, mark := range []string{" P", "/P"} { // "messaging P6"
 				if before.Domain.Short != after.Domain.Short {
@@ -166,9 +166,7 @@ func (c *comparison) renames() *strings.Replacer {
 		add(before.ID, after.ID)
 	}
 	for before, after := range c.principles.now {
-		if !before.Domain.Selected() { // nobody cites those by title
-			add(before.Title, after.Title)
-		}
+		add(before.Title, after.Title)
 	}
 	slices.SortFunc(names, func(a, b [2]string) int {
 		return cmp.Or(len(b[0])-len(a[0]), strings.Compare(a[0]+a[1], b[0]+b[1]))

@@ -62,7 +62,7 @@ func displacedPrinciples(before, after *corpus.Corpus, documents *match[corpus.D
 	statement := func(p *corpus.Principle) string {
 		return derivation.ReplaceAllString(p.Document.StatementText(p.Definition), "")
 	}
-	for _, d := range before.FormatDomains() {
+	for _, d := range before.Domains {
 		var current []*corpus.Principle
 		if first := documents.now[d.First]; first != nil && first.Domain != nil {
 			current = first.Domain.Principles

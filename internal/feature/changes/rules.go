@@ -92,7 +92,7 @@ func lostViolationTable(old, now *corpus.Document) bool {
 // abandonedDomains returns the principles of former domains that still have documents.
 func abandonedDomains(before, after *corpus.Corpus) []check.Input {
 	var inputs []check.Input
-	for _, domain := range before.FormatDomains() {
+	for _, domain := range before.Domains {
 		if slices.ContainsFunc(domain.Documents, func(old *corpus.Document) bool {
 			now := after.Document(old.Path)
 			return now != nil && now.Domain == nil

@@ -16,11 +16,7 @@ import (
 
 // writeDomain writes a domain's principles and documents, and its links to and from other domains.
 func (e *explainer) writeDomain(d *corpus.Domain) {
-	if d.Selected() && !d.IsOneDocument() {
-		e.line(d.Name)
-	} else {
-		e.introduce(d.Name, d.First)
-	}
+	e.introduce(d.Name, d.First)
 	var principles, documents, patterns []entry
 	for _, p := range d.Principles {
 		text := fmt.Sprintf("%s %s", p.ID(), p.Title)
@@ -31,7 +27,7 @@ func (e *explainer) writeDomain(d *corpus.Domain) {
 	}
 	e.list("Principles", principles)
 	for _, doc := range d.Documents {
-		if doc != d.First && !d.Selected() {
+		if doc != d.First {
 			violations := plaintext.Count(len(doc.Violations()), "violation")
 			documents = append(documents, entry{doc.Path, fmt.Sprintf("%s, with %s", doc.Title, violations)})
 		}

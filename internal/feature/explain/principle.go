@@ -13,9 +13,6 @@ import (
 // writePrinciple writes a principle's statement, cores, violations, and citations.
 func (e *explainer) writePrinciple(p *corpus.Principle) {
 	e.title(p.Name(), p.Title, p.Document.File, p.Section.Span)
-	if context := p.Context(); context != "" {
-		e.text("", "Under: "+context)
-	}
 	e.statement(p.Document, p.Statement)
 	e.derivation(p)
 	if p.Trace != nil {

@@ -92,6 +92,6 @@ func reads(d *corpus.Document) bool {
 	if d.Kind == corpus.KindRegister {
 		return false
 	}
-	hasRules := d.Kind == corpus.KindDerived || d.Kind == corpus.KindFirstPrinciples || d.Domain.Selected()
+	hasRules := d.Kind == corpus.KindDerived || d.Kind == corpus.KindFirstPrinciples
 	return hasRules || d.Kind == corpus.KindCore || len(d.ViolationTables) > 0 || config.DomainOf(d.Path) != ""
 }

@@ -123,7 +123,7 @@ func staleMatrix(p *check.Pass) {
 // withholds only that domain's rows.
 func staleRows(p *check.Pass, b *genblock.Block) {
 	domains := map[string]*corpus.Domain{} // by the first cells of their rows
-	for _, d := range p.Corpus.FormatDomains() {
+	for _, d := range p.Corpus.Domains {
 		domains[parse.Escape(d.Short)] = d
 		for _, principle := range d.Principles {
 			domains[matrix.PrincipleCell(principle, b.Document.Path)] = d
@@ -190,7 +190,7 @@ func unknownBlocks(p *check.Pass, d *corpus.Document) {
 func isAgentFile(d *corpus.Document) bool {
 	name := path.Base(d.Path)
 	instructions := strings.HasPrefix(name, "atelier-") && strings.HasSuffix(name, ".instructions.md")
-	return !d.InFormatDomain() && (name == "AGENTS.md" || name == "CLAUDE.md" || instructions)
+	return d.Domain == nil && (name == "AGENTS.md" || name == "CLAUDE.md" || instructions)
 }
 
 // matrixMissingDomain reports a hand-written matrix that lacks domains, and has no block that would list them.

@@ -59,7 +59,7 @@ func headingSymbol(c *corpus.Corpus, d *corpus.Document, h *parse.Section) *Symb
 		Location: Location{d.File, h.Span}, Name: cmp.Or(strings.TrimSpace(h.Title), "(untitled)"), Kind: Heading,
 		Body: union(h.Body, h.Span), named: corpus.LookupResult{Document: d},
 	}
-	if d.Kind == corpus.KindFirstPrinciples || d.Domain.Selected() {
+	if d.Kind == corpus.KindFirstPrinciples {
 		for _, p := range d.Domain.Principles {
 			if p.Section == h {
 				s.Kind = Principle

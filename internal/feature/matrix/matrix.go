@@ -146,7 +146,7 @@ func GuideLanguages(c *corpus.Corpus) []*corpus.Domain {
 
 // collection returns either the languages or the other domains.
 func collection(c *corpus.Corpus, language bool) []*corpus.Domain {
-	return xslices.Filter(c.FormatDomains(), func(d *corpus.Domain) bool { return IsLanguage(d) == language })
+	return xslices.Filter(c.Domains, func(d *corpus.Domain) bool { return IsLanguage(d) == language })
 }
 
 // A Column is a core principle. Its title may be "".
@@ -172,7 +172,7 @@ func Columns(c *corpus.Corpus) []Column {
 		return xslices.Map(c.Cores, func(core *corpus.Core) Column { return Column{core.Number, core.Title} })
 	}
 	titles := map[int]string{}
-	for _, d := range c.FormatDomains() {
+	for _, d := range c.Domains {
 		for _, p := range d.Principles {
 			for _, n := range p.CoreNumbers() {
 				titles[n] = cmp.Or(titles[n], tracedTitle(p, n))

@@ -24,7 +24,7 @@ func (p *Plan) FormerNameChanges(after *corpus.Corpus) ([]source.Change, error) 
 		return diag.Changes(p.formerNameEdits(after, manifest, ids)), nil
 	}
 	rows := p.newRows(after, ids)
-	if len(rows) == 0 || !after.UsesFormat() {
+	if len(rows) == 0 || !after.HasDomains() {
 		return nil, nil
 	}
 	name := after.Config.FormerNamesFile()

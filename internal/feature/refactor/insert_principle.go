@@ -54,8 +54,6 @@ func findPrevious(c *corpus.Corpus, domain, after string) (*corpus.Principle, er
 	case d == nil:
 		known := xslices.Map(c.Domains, c.DomainKey)
 		return nil, fmt.Errorf("there is no domain %q%s", domain, fuzzy.DidYouMean(domain, known))
-	case d.RequireFormat() != nil:
-		return nil, d.RequireFormat()
 	case len(c.DomainsNamed(domain)) > 1:
 		return nil, fmt.Errorf("several domains are named %q; use a folder, such as %s", domain, d.Path)
 	case len(d.Principles) == 0:

@@ -31,16 +31,12 @@ func Rename(old, new string) Operation {
 		}
 		named, err := c.Lookup(old)
 		switch d := c.DomainByName(old); {
-		case named.Principle != nil && err == nil && named.Principle.Domain.Selected():
-			return p.renameSelected(named.Principle, new)
 		case named.Principle != nil && err == nil:
 			return p.retitle(named.Principle.Document, named.Principle.Definition, new)
 		case named.Core != nil && err == nil:
 			return p.retitle(c.Core, named.Core.Definition, new)
 		case named.AntiPattern != nil:
 			return p.renameAntiPattern(named.AntiPattern, new)
-		case d.RequireFormat() != nil:
-			return d.RequireFormat()
 		case d != nil && err == nil && !strings.Contains(new, "/"):
 			return p.move(d.Path, path.Join(path.Dir(d.Path), new))
 		case len(p.rowsWithID(old)) > 0:
@@ -48,35 +44,6 @@ func Rename(old, new string) Operation {
 		}
 		return p.unknownName(old, err)
 	}
-}
-
-// renameSelected renames the heading of a selected rule like any other, but keeps its written id.
-func (p *Plan) renameSelected(rule *corpus.Principle, title string) error {
-	d := rule.Document
-	s := rule.Section
-	if s.Level == 0 || !s.Span.Encloses(rule.TitleSpan) {
-		return fmt.Errorf("the title of %s isn't a heading; edit it by hand in %s:%d",
-			rule.Name(), d.Path, d.File.Line(rule.TitleSpan.Start))
-	}
-	first, rest, _ := strings.Cut(strings.TrimSpace(title), " ")
-	id := strings.TrimRight(first, ":.")
-	switch {
-	case rest != "" && id == rule.ID():
-		title = strings.TrimSpace(rest)
-	case (rest == "" || id != first) && isWrittenID(id):
-		return fmt.Errorf("rename changes the title of a rule, and %s looks like an id; to change the id, edit %s:%d "+
-			"and run atelier check", id, d.Path, d.File.Line(s.Span.Start))
-	}
-	if before, after, found := strings.Cut(s.Title, rule.Title); found {
-		title = before + title + after
-	}
-	return p.renameHeading(d, s.Anchor, title)
-}
-
-// isWrittenID reports whether a word would be an id at the start or the end of a rule's heading.
-func isWrittenID(word string) bool {
-	d := parse.Bytes("ids.md", fmt.Appendf(nil, "## %[1]s. Title\n\n## Title (%[1]s)\n", word))
-	return slices.ContainsFunc(d.Candidates("h2"), func(c *parse.Candidate) bool { return c.HasID })
 }
 
 func (p *Plan) unknownName(name string, lookupErr error) error {

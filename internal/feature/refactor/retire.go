@@ -53,8 +53,6 @@ func (p *Plan) findPrinciple(name string) (*corpus.Principle, error) {
 		return nil, p.unknownName(name, err)
 	case named.Principle == nil:
 		return nil, fmt.Errorf("%s isn't a principle of a domain; use a name such as errors/P5", name)
-	case named.Principle.Domain.RequireFormat() != nil:
-		return nil, named.Principle.Domain.RequireFormat()
 	}
 	return named.Principle, nil
 }

@@ -9,17 +9,11 @@ import (
 	"atelier/internal/parse"
 )
 
-// InFormat returns the part of the checklist that has atelier's own format. For the rest, see [Domain.Sources].
-func (l *Checklist) InFormat() *Checklist {
-	return &Checklist{Domains: xslices.Filter(l.Domains, func(d *Domain) bool { return !d.Selected() })}
-}
-
-// IsShort reports whether an agent should read all rules instead of choosing from an index. Adopted rules don't
-// count, because they have no index.
+// IsShort reports whether an agent should read all rules instead of choosing from an index.
 func (l *Checklist) IsShort() bool {
 	const maxSize = 40_000 // bytes, which are about 10,000 tokens
 	size := 0
-	for _, d := range l.InFormat().Domains {
+	for _, d := range l.Domains {
 		size += len(d.AgentText(Location{Detached: true}))
 		if size > maxSize {
 			return false
@@ -44,7 +38,7 @@ var Complete = Detail{WholeText: true, Violations: true}
 func (p *Principle) AgentText(detail Detail, at Location) string {
 	var m markup
 	var b strings.Builder
-	fmt.Fprintf(&b, "\n## Principle %s: %s\n\n", m.text(p.Citation), m.text(p.Title, p.TitleCode...))
+	fmt.Fprintf(&b, "\n## Principle %s: %s\n\n", m.text(p.Citation), m.text(p.Title))
 	source := codeSpan(at.Corpus + p.Document.Path)
 	text := p.Markdown()
 	if detail.WholeText || p.IsShort() {
@@ -106,14 +100,12 @@ func (list Mistakes) agentList() string {
 }
 
 // Label returns the name of a domain in Markdown, with its paths if it has any.
-func (d *Domain) Label() string { return markup{}.text(d.Key) + onlyFor(d.Paths) }
-
-// onlyFor returns a remark to put after the name of something with paths, or "".
-func onlyFor(globs []string) string {
-	if len(globs) == 0 {
-		return ""
+func (d *Domain) Label() string {
+	name := markup{}.text(d.Key)
+	if len(d.Paths) == 0 {
+		return name
 	}
-	return " (only for " + strings.Join(xslices.Map(globs, codeSpan), ", ") + ")"
+	return name + " (only for " + strings.Join(xslices.Map(d.Paths, codeSpan), ", ") + ")"
 }
 
 // OtherText returns a section with the violations that have no principle, or "".
@@ -134,17 +126,16 @@ func (d *Domain) AgentText(at Location) string {
 	return "# Rules for " + d.Label() + "\n" + strings.Join(sections, "") + d.OtherText()
 }
 
-// AgentText returns the [Checklist.InFormat] part in Markdown. See [Principle.AgentText].
+// AgentText returns the checklist in Markdown. See [Principle.AgentText].
 func (l *Checklist) AgentText(at Location) string {
-	return strings.Join(xslices.Map(l.InFormat().Domains, func(d *Domain) string { return d.AgentText(at) }), "\n")
+	return strings.Join(xslices.Map(l.Domains, func(d *Domain) string { return d.AgentText(at) }), "\n")
 }
 
 // Index returns a Markdown list with one line per domain, which has the name and the title of each principle.
-// It leaves out adopted rules.
 func (l *Checklist) Index() string {
 	var m markup
 	var b strings.Builder
-	for _, d := range l.InFormat().Domains {
+	for _, d := range l.Domains {
 		titles := xslices.Map(d.Principles, func(p *Principle) string { return m.text(p.Citation + ": " + p.Title) })
 		fmt.Fprintf(&b, "- %s: %s\n", d.Label(), cmp.Or(strings.Join(titles, "; "), "only mistakes to look for"))
 	}

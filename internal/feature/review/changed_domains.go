@@ -1,9 +1,6 @@
 package review
 
 import (
-	"slices"
-	"strings"
-
 	"atelier/internal/base/config"
 	"atelier/internal/base/xslices"
 )
@@ -21,28 +18,7 @@ func NewChange(paths []string) *Change {
 	return &Change{reviewed, sources}
 }
 
-// narrowTo drops the principles that apply to none of the changed files, and sets Files and General.
-func (d *Domain) narrowTo(change *Change) {
-	if !d.Selected() { // its principles have no paths of their own
-		d.Files = change.filesIn(d.Paths)
-		d.General = len(d.Paths) == 0
-		return
-	}
-	applies := map[string]bool{} // by scope, which many principles share
-	d.Principles = slices.DeleteFunc(d.Principles, func(p *Principle) bool {
-		scope := strings.Join(p.Paths, "\n")
-		if _, known := applies[scope]; !known {
-			files := change.filesIn(p.Paths)
-			applies[scope] = len(files) > 0
-			d.Files = append(d.Files, files...)
-		}
-		return !applies[scope]
-	})
-	d.Files = unique(d.Files)
-	d.General = !slices.ContainsFunc(d.Principles, func(p *Principle) bool { return len(p.Paths) > 0 })
-}
-
-// filesIn returns the changed files in a scope. See [corpus.Corpus.Scopes].
+// filesIn returns the changed files in a scope. See [corpus.Corpus.Scope].
 func (c *Change) filesIn(globs []string) []string {
 	if len(globs) == 0 {
 		return c.sources

@@ -26,7 +26,7 @@ type Domain struct {
 	*corpus.Domain
 	// Key is its unique name, and Title is its heading: "Messaging" for "Messaging — First Principles".
 	Key, Title string
-	// Paths are the globs of the code that any of its principles applies to. Without any, that is all source files.
+	// Paths are the globs of the code that it applies to. Without any, that is all source files.
 	Paths []string
 	// Files are the changed files that it applies to, or nil if the checklist isn't for a change.
 	Files []string
@@ -38,49 +38,15 @@ type Domain struct {
 	Other Mistakes
 }
 
-// A Group is a run of principles with the same caption and introduction.
-type Group struct {
-	// Heading is the caption. If that is empty, but the previous group's isn't, it is the title of the domain. It is ""
-	// if the heading above still applies.
-	Heading string
-	// Introduction is the text to show between the heading and the principles. It may be the zero value.
-	Introduction parse.Lead
-	Principles   []*Principle
-}
-
-// Groups splits the principles of the domain, so that each one follows the heading and the text that introduce it.
-func (d *Domain) Groups() []Group {
-	var groups []Group
-	previous := &Principle{Principle: &corpus.Principle{}}
-	for _, p := range d.Principles {
-		sameIntroduction := p.Introduction.Text == previous.Introduction.Text
-		// Without a new heading, the previous introduction would seem to cover this principle too.
-		endsIntroduction := !sameIntroduction && p.Introduction.Text == ""
-		if p.Caption != previous.Caption || endsIntroduction {
-			groups = append(groups, Group{Heading: cmp.Or(p.Caption, d.Title), Introduction: p.Introduction})
-		} else if groups == nil || !sameIntroduction {
-			groups = append(groups, Group{Introduction: p.Introduction})
-		}
-		last := &groups[len(groups)-1]
-		last.Principles = append(last.Principles, p)
-		previous = p
-	}
-	return groups
-}
-
 // A Principle is one checkbox of a checklist.
 type Principle struct {
 	*corpus.Principle
-	// Citation is the name to use in a review: "api P4" or "SEC-001". No other principle has it.
+	// Citation is the name to use in a review: "api P4". No other principle has it.
 	Citation string
-	// Caption is the result of [corpus.Principle.Caption]. Every format shows it, and the principle's Introduction.
-	Caption string
-	Lead    parse.Lead
-	// Paths are the globs of the code that it applies to. Without any, it applies to all source files.
-	Paths []string
+	Lead     parse.Lead
 	Mistakes
 
-	links map[string]*corpus.Reference // the local links of its document, unless it is adopted
+	links map[string]*corpus.Reference // the local links of its document
 }
 
 // Mistakes are the violations under a principle, and the exceptions to that principle or to these violations.
@@ -225,22 +191,17 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 			continue
 		}
 		section := &Domain{Domain: d, Key: s.Corpus.DomainKey(d), Title: d.Title(), Paths: s.Corpus.Scope(d)}
-		scopeOf := s.Corpus.Scopes(d)
-		var links map[string]*corpus.Reference
-		if !d.Selected() {
-			links = d.First.LocalLinks()
-		}
+		links := d.First.LocalLinks()
 		for _, p := range d.Principles {
 			if allows(chosen.principles, p) && (allows(chosen.documents, p.Document) || breached[p]) {
 				box := s.checkbox(p)
-				box.Paths = scopeOf(p)
 				box.links = links
 				section.Principles = append(section.Principles, box)
 			}
 		}
 		if chosen.change != nil {
-			section.narrowTo(chosen.change)
-			section.General = section.General && !isNarrowed
+			section.Files = chosen.change.filesIn(section.Paths)
+			section.General = len(section.Paths) == 0 && !isNarrowed
 			if len(section.Files) == 0 {
 				continue
 			}
@@ -248,11 +209,6 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 		domains = append(domains, section)
 	}
 	return domains
-}
-
-// breachesOwnDomain reports whether one of the violation's principles is in the domain that lists it.
-func (v *Violation) breachesOwnDomain() bool {
-	return slices.ContainsFunc(v.Principles, func(p *corpus.Principle) bool { return p.Domain == v.Domain })
 }
 
 // distribute adds the violations and the exceptions to the domains.
@@ -278,9 +234,6 @@ func (s *RuleSet) distribute(violations []*Violation, domains []*Domain, chosen 
 		for _, p := range slices.Backward(slices.Concat(v.Principles, v.Secondary)) {
 			at = cmp.Or(byPrinciple[p], at)
 		}
-		if chosen.change != nil && at == byDomain[v.Domain] && v.breachesOwnDomain() {
-			continue // its principle doesn't apply to the changed files
-		}
 		byViolation[v] = at
 		if at.domain != nil && !at.domain.General {
 			at.Violations = append(at.Violations, v)
@@ -302,7 +255,7 @@ func (s *RuleSet) distribute(violations []*Violation, domains []*Domain, chosen 
 
 // checkbox returns a principle without its violations and waivers.
 func (s *RuleSet) checkbox(p *corpus.Principle) *Principle {
-	return &Principle{Principle: p, Citation: s.cite(p), Caption: p.Caption(), Lead: p.Lead()}
+	return &Principle{Principle: p, Citation: s.cite(p), Lead: p.Lead()}
 }
 
 // cite returns the name of a principle, with the whole name of its domain if that is needed to tell it apart.

@@ -51,21 +51,14 @@ func Render(c *corpus.Corpus, name, path string) (text string, ok bool) {
 	b.WriteString("\n\n" + introduction)
 	for _, d := range NewRuleSet(c).All().Domains {
 		if len(d.Principles) > 0 {
-			fmt.Fprintf(&b, "\n## %s\n", m.text(d.Title))
+			fmt.Fprintf(&b, "\n## %s\n\n", m.text(d.Title))
 		}
-		for _, g := range d.Groups() {
-			b.WriteString("\n" + m.groupStart(g, "###"))
-			for _, p := range g.Principles {
-				label := p.Label()
-				if name == AgentChecklist {
-					label = p.Citation
-				}
-				b.WriteString(marker + m.summary(p, m.link(label, link(p.Principle))))
-				if p.Lead.Continuation.Len() > 0 {
-					b.WriteString(" …")
-				}
-				b.WriteByte('\n')
+		for _, p := range d.Principles {
+			b.WriteString(marker + m.summary(p, m.link(p.Citation, link(p.Principle))))
+			if p.Lead.Continuation.Len() > 0 {
+				b.WriteString(" …")
 			}
+			b.WriteByte('\n')
 		}
 	}
 	return b.String() + "\n", true

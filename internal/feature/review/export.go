@@ -61,15 +61,6 @@ func RepositoryLinks(repository repourl.Repository, folder string) Links {
 	}
 }
 
-// SiteLinks links to the pages of a corpus's site at a URL.
-func SiteLinks(c *corpus.Corpus, site string) Links {
-	pages := routes.Assign(c)
-	return func(p *corpus.Principle) string {
-		page, fragment := pages.Principle(p)
-		return strings.TrimSuffix(site, "/") + "/" + strings.TrimSuffix(destination(page)+"#"+fragment, "#")
-	}
-}
-
 // Write writes the checklist in one of the [Formats]. If the format has no room for all of it, omitted says what
 // is missing, as in "12 violations". Otherwise, it is "".
 func (e Export) Write(w io.Writer, format string) (omitted string, err error) {
@@ -99,4 +90,11 @@ func (l *Checklist) WhyEmpty() string {
 		return "No principle applies, because the change has no source file."
 	}
 	return "No principle applies to the changed files."
+}
+
+// SiteLinks links to the pages of the site at a URL.
+func SiteLinks(site string) Links {
+	return func(p *corpus.Principle) string {
+		return strings.TrimSuffix(site, "/") + "/" + destination(routes.PrinciplePage(p))
+	}
 }

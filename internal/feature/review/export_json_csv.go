@@ -27,16 +27,14 @@ type (
 		Exceptions []jsonException `json:"exceptions,omitempty"`
 	}
 	jsonPrinciple struct {
-		ID           string          `json:"id"`
-		Heading      string          `json:"heading,omitempty"`
-		Introduction string          `json:"introduction,omitempty"`
-		Title        string          `json:"title"`
-		Lead         string          `json:"lead"`
-		Text         string          `json:"text"`
-		Source       string          `json:"source"`
-		Link         string          `json:"link"`
-		Exceptions   []jsonException `json:"exceptions"`
-		Violations   []jsonViolation `json:"violations"`
+		ID         string          `json:"id"`
+		Title      string          `json:"title"`
+		Lead       string          `json:"lead"`
+		Text       string          `json:"text"`
+		Source     string          `json:"source"`
+		Link       string          `json:"link"`
+		Exceptions []jsonException `json:"exceptions"`
+		Violations []jsonViolation `json:"violations"`
 	}
 	jsonException struct {
 		Violation string   `json:"violation,omitempty"`
@@ -74,16 +72,14 @@ func (e Export) jsonDomain(d *Domain) jsonDomain {
 
 func (e Export) jsonPrinciple(p *Principle) jsonPrinciple {
 	return jsonPrinciple{
-		ID:           PrincipleID(p.Principle),
-		Heading:      p.Caption,
-		Introduction: p.Introduction.Text,
-		Title:        p.Title,
-		Lead:         p.Lead.Text,
-		Text:         p.Markdown(),
-		Source:       principleSource(p.Principle),
-		Link:         e.Link(p.Principle),
-		Exceptions:   xslices.Map(p.Waivers, newJSONException),
-		Violations:   xslices.Map(p.Violations, newJSONViolation),
+		ID:         PrincipleID(p.Principle),
+		Title:      p.Title,
+		Lead:       p.Lead.Text,
+		Text:       p.Markdown(),
+		Source:     principleSource(p.Principle),
+		Link:       e.Link(p.Principle),
+		Exceptions: xslices.Map(p.Waivers, newJSONException),
+		Violations: xslices.Map(p.Violations, newJSONViolation),
 	}
 }
 
@@ -110,7 +106,7 @@ func newJSONViolation(v *Violation) jsonViolation {
 // writeCSV writes a row for each violation, and one for each principle without any.
 func (e Export) writeCSV(w io.Writer) error {
 	rows := [][]string{
-		{"domain", "principle", "title", "lead", "link", "id", "violation", "source", "exceptions", "context"},
+		{"domain", "principle", "title", "lead", "link", "id", "violation", "source", "exceptions"},
 	}
 	for _, d := range e.Domains {
 		for _, p := range d.Principles {
@@ -120,11 +116,11 @@ func (e Export) writeCSV(w io.Writer) error {
 			start := []string{d.Key, PrincipleID(p.Principle), title, lead, e.Link(p.Principle)}
 			if len(p.Violations) == 0 {
 				source := principleSource(p.Principle)
-				rows = append(rows, append(start, "", "", source, p.exceptionCell(nil), p.Context()))
+				rows = append(rows, append(start, "", "", source, p.exceptionCell(nil)))
 			}
-			rows = append(rows, p.csvRows(start, p.Context())...)
+			rows = append(rows, p.csvRows(start)...)
 		}
-		rows = append(rows, d.Other.csvRows([]string{d.Key, "", "", "", ""}, "")...)
+		rows = append(rows, d.Other.csvRows([]string{d.Key, "", "", "", ""})...)
 	}
 	out := csv.NewWriter(w)
 	out.UseCRLF = true // RFC 4180
@@ -132,10 +128,10 @@ func (e Export) writeCSV(w io.Writer) error {
 }
 
 // csvRows returns a row for each violation, which starts with the cells of the principle.
-func (m Mistakes) csvRows(start []string, context string) [][]string {
+func (m Mistakes) csvRows(start []string) [][]string {
 	return xslices.Map(m.Violations, func(v *Violation) []string {
 		sources := strings.Join(xslices.Map(v.Rows, (*Row).source), " ")
-		return append(start[:len(start):len(start)], v.ID, v.Text, sources, m.exceptionCell(v), context)
+		return append(start[:len(start):len(start)], v.ID, v.Text, sources, m.exceptionCell(v))
 	})
 }
 

@@ -25,7 +25,7 @@ const (
 
 // summary returns the title of a principle, a link, and its lead.
 func (m markup) summary(p *Principle, link string) string {
-	line := "**" + m.text(p.Title, p.TitleCode...) + "** (" + link + ")"
+	line := "**" + m.text(p.Title) + "** (" + link + ")"
 	if p.Lead.Text != "" {
 		line += ": " + m.text(p.Lead.Text, p.Lead.Code...)
 	}
@@ -33,28 +33,6 @@ func (m markup) summary(p *Principle, link string) string {
 }
 
 func (m markup) link(text, url string) string { return "[" + m.text(text) + "](" + url + ")" }
-
-// Label returns the name of a principle for people. An id that nobody wrote mostly repeats the title, so the
-// name of the domain takes its place.
-func (p *Principle) Label() string {
-	if p.Domain.Selected() && !p.HasWrittenID {
-		return p.Domain.Short
-	}
-	return p.Citation
-}
-
-// groupStart returns the heading and the introduction of a group, each with a blank line after it. It is "" if the
-// group has neither. The marks, such as "###", start the heading.
-func (m markup) groupStart(g Group, marks string) string {
-	text := ""
-	if g.Heading != "" {
-		text = marks + " " + m.text(g.Heading) + "\n\n"
-	}
-	if g.Introduction.Text != "" {
-		text += m.item(g.Introduction.Text, g.Introduction.Code...) + "\n\n"
-	}
-	return text
-}
 
 // continuation returns the lines of the list or code that a lead introduces. The list is quoted, so that it
 // doesn't look like violations.
@@ -147,9 +125,7 @@ func (e Export) forTerminal() string {
 type terminalWriter struct {
 	strings.Builder
 	markup
-	links Links
-	// numbered counts the links whose text isn't unique, so that they refer to their URL by a number.
-	numbered      int
+	links         Links
 	violationLink func(*Violation) string // may be nil
 }
 
@@ -158,19 +134,10 @@ func (w *terminalWriter) line(marker, text string) { w.WriteString(wrap(marker, 
 func (w *terminalWriter) domain(d *Domain) {
 	fmt.Fprintf(w, "\n## %s\n", w.text(d.Title))
 	var definitions []string
-	for _, g := range d.Groups() {
-		if g.Heading != "" {
-			fmt.Fprintf(w, "\n### %s\n", w.text(g.Heading))
-		}
-		if g.Introduction.Text != "" {
-			w.WriteByte('\n')
-			w.line("", w.item(g.Introduction.Text, g.Introduction.Code...))
-		}
-		for _, p := range g.Principles {
-			link, definition := w.reference(p)
-			definitions = append(definitions, definition)
-			w.principle(p, link)
-		}
+	for _, p := range d.Principles {
+		link := "[" + w.text(p.Citation) + "]"
+		definitions = append(definitions, link+": "+w.links(p.Principle))
+		w.principle(p, link)
 	}
 	if len(d.Other.Violations) > 0 {
 		w.WriteString("\n- Other mistakes:\n")
@@ -179,18 +146,6 @@ func (w *terminalWriter) domain(d *Domain) {
 	if definitions != nil {
 		w.WriteString("\n" + strings.Join(definitions, "\n") + "\n")
 	}
-}
-
-// reference returns a reference link to a principle, and its definition.
-func (w *terminalWriter) reference(p *Principle) (link, definition string) {
-	link = "[" + w.text(p.Label()) + "]"
-	key := link
-	if p.Label() != p.Citation {
-		w.numbered++
-		key = fmt.Sprintf("[%d]", w.numbered)
-		link += key
-	}
-	return link, key + ": " + w.links(p.Principle)
 }
 
 func (w *terminalWriter) principle(p *Principle, link string) {
@@ -220,24 +175,12 @@ func (w *terminalWriter) mistakes(list Mistakes) {
 	}
 }
 
-// folded lists only the titles of the general domains, because a terminal can't fold. Selected rules keep their
-// checkboxes, because such a title may mean the opposite without its heading.
+// folded lists only the titles of the general domains, because a terminal can't fold.
 func (w *terminalWriter) folded(general *Checklist) {
-	var short []*Domain
-	for _, d := range general.Domains {
-		if d.Selected() {
-			w.domain(d)
-		} else {
-			short = append(short, d)
-		}
-	}
-	if short == nil {
-		return
-	}
 	w.WriteString("\n## For all code\n\n")
 	w.line("", "These domains apply to every source file. To read one, run `atelier review export --domain NAME`.")
-	for _, d := range short {
-		titles := xslices.Map(d.Principles, func(p *Principle) string { return w.text(p.Title, p.TitleCode...) })
+	for _, d := range general.Domains {
+		titles := xslices.Map(d.Principles, func(p *Principle) string { return w.text(p.Title) })
 		w.WriteByte('\n')
 		w.line("- ", "**"+w.text(d.Key)+"**: "+strings.Join(titles, "; "))
 	}

@@ -104,17 +104,8 @@ func (w *pullRequestWriter) domains(domains []*Domain) {
 			return
 		}
 		fmt.Fprintf(w, "\n### %s\n\n", w.text(d.Title))
-		for i, g := range d.Groups() {
-			if w.room.principles == 0 {
-				break
-			}
-			if i > 0 {
-				w.WriteByte('\n')
-			}
-			w.WriteString(w.groupStart(g, "####"))
-			for _, p := range g.Principles[:min(len(g.Principles), w.room.principles)] {
-				w.principle(*p)
-			}
+		for _, p := range d.Principles[:min(len(d.Principles), w.room.principles)] {
+			w.principle(*p)
 		}
 		if len(d.Other.Violations) > 0 && w.room.violations > 0 {
 			w.WriteString("- Other mistakes:\n")
@@ -129,9 +120,9 @@ func (w *pullRequestWriter) principle(p Principle) {
 	}
 	w.room.leads--
 	w.room.principles--
-	citation := w.text(p.Label())
+	citation := w.text(p.Citation)
 	if url := w.links(p.Principle); url != "" {
-		citation = w.link(p.Label(), url)
+		citation = w.link(p.Citation, url)
 	}
 	w.WriteString(task + w.summary(&p, citation) + "\n")
 	for _, line := range w.continuation(&p) {

@@ -209,85 +209,22 @@ func TestBundledDomainsAreReadable(t *testing.T) {
 	}
 }
 
-// TestSelectedRules checks rules that have no written id, in sections of one document.
-func TestSelectedRules(t *testing.T) {
-	cfg := config.Default()
-	cfg.Principles = []config.Selector{{Files: []string{"style.md"}, Each: "item"}}
-	files := map[string]string{"style.md": "# Style\n\n## Names\n\n- Spell it out.\n\n## Tests\n\n- Keep them fast.\n"}
-	c, err := corpus.Load(t.Context(), corpustest.FS(files), cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	const want = "### Names\n\n- [ ] **Spell it out** ([style][1])\n\n### Tests\n\n- [ ] **Keep them fast** ([style][2])\n\n" +
-		"[1]: style.md#names\n[2]: style.md#tests\n"
-	if got := written(t, NewRuleSet(c).All(), "markdown"); !strings.HasSuffix(got, want) {
-		t.Error(got)
-	}
-}
-
-// loadItems returns the rules of a corpus in which each list item of style.md is a rule.
-func loadItems(t *testing.T, files map[string]string) *RuleSet {
-	t.Helper()
-	cfg := config.Default()
-	cfg.Principles = []config.Selector{{Files: []string{"style.md"}, Each: "item"}}
-	c, err := corpus.Load(t.Context(), corpustest.FS(files), cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return NewRuleSet(c)
-}
-
-func TestItemsKeepTheirIntroduction(t *testing.T) {
-	s := loadItems(t, map[string]string{"style.md": "# Style\n\nReject these:\n\n- Tabs\n- Long lines\n\n" +
-		"Ask for these:\n\n- Tests\n\n## Pitfalls\n\n### Threads\n\n- Shared maps\n"})
-	texts := map[string]string{}
-	for _, format := range Formats {
-		texts[format] = written(t, s.All(), format)
-	}
-	for _, block := range Names {
-		texts[block], _ = Render(s.Corpus, block, "review/checklist.md")
-	}
-	inOrder := regexp.MustCompile(`(?s)Reject these:.*Tabs.*Ask for these:.*Tests.*Pitfalls › Threads.*Shared maps`)
-	perRow := regexp.MustCompile(`Long lines.*Reject these:\r\n.*Tests.*Ask for these:\r\n.*maps.*Pitfalls › Threads\r\n`)
-	for format, text := range texts {
-		want := inOrder
-		if format == "csv" {
-			want = perRow
-		}
-		if !want.MatchString(text) {
-			t.Errorf("%s:\n%s", format, text)
-		}
-	}
-	if strings.Count(texts["markdown"], "Reject these:") != 1 || strings.Count(texts["json"], "Ask for these:") != 1 {
-		t.Errorf("an introduction is repeated, or reaches into the next section:\n%s%s", texts["markdown"], texts["json"])
-	}
-}
-
 func TestChecklistForChangeHasCheckboxes(t *testing.T) {
 	const count = maxUnfolded + 1
-	var principles string
+	principles := "# All\n\n"
 	for n := range count {
 		principles += fmt.Sprintf("### P%d. Rule %[1]d\n\nText.\n\n", n+1)
 	}
-	style := "# Style\n\n## Pitfalls\n\n" + strings.Repeat("- Tabs\n", count)
-	const forGo = "---\npaths: ['**/*.go']\n---\n# Go\n\n### P1. Check Errors\n\nText.\n"
-	cases := []struct {
-		name  string
-		files map[string]string
-		want  int
-	}{
-		{"only general principles", map[string]string{"domains/all/first-principles.md": "# All\n\n" + principles}, count},
-		{"only selected rules", map[string]string{"style.md": style}, count},
-		{"selected rules after others", map[string]string{"style.md": style, "domains/go/first-principles.md": forGo}, count + 1},
+	files := map[string]string{"domains/all/first-principles.md": principles}
+	c, err := corpus.Load(t.Context(), corpustest.FS(files), config.Default())
+	if err != nil {
+		t.Fatal(err)
 	}
-	for _, c := range cases {
-		s := loadItems(t, c.files)
-		list, err := s.Select(Filter{Change: NewChange([]string{"main.go"})})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if text := written(t, list, "markdown"); strings.Count(text, "\n- [ ] ") != c.want {
-			t.Errorf("%s: want %d checkboxes in:\n%s", c.name, c.want, text)
-		}
+	list, err := NewRuleSet(c).Select(Filter{Change: NewChange([]string{"main.go"})})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := written(t, list, "markdown"); strings.Count(text, "\n- [ ] ") != count {
+		t.Errorf("want %d checkboxes in:\n%s", count, text)
 	}
 }

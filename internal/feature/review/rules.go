@@ -1,8 +1,6 @@
 package review
 
 import (
-	"fmt"
-
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
@@ -25,7 +23,7 @@ func reviewException(p *check.Pass) {
 			p.Report(d.Say("this exception is for %s, which was retired", e.Item).Help("remove the exception"))
 		case err != nil:
 			d.Severity = diag.Error
-			p.Report(d.About(".").Say("%s", describeUnknown(c, e.Item, err)).
+			p.Report(d.About(".").Say("%v", Suggest(err)).
 				Help("correct or remove the exception; atelier review export --format csv lists the ids"))
 		case e.Expired(p.Today):
 			p.Report(d.Say("the exception for %s expired after %s, so the rule applies again", e.Item, e.Until).
@@ -35,16 +33,6 @@ func reviewException(p *check.Pass) {
 				Help("name the violations that you need, or confirm this with “item: %s”", e.Target.ID))
 		}
 	}
-}
-
-// describeUnknown returns the message for an exception with an unknown name. The id of a selected rule can change
-// with its title, so the message names the closest one even if the name isn't a typo.
-func describeUnknown(c *corpus.Corpus, name string, err error) string {
-	message := Suggest(err).Error()
-	if closest := c.ClosestSelected(name); closest != nil && message == err.Error() {
-		message += fmt.Sprintf("; the closest is %q", PrincipleID(closest))
-	}
-	return message
 }
 
 func violationIDCollision(p *check.Pass, d *corpus.Document) {

@@ -10,7 +10,6 @@ import (
 	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
-	"atelier/internal/parse"
 )
 
 // A RuleSet is what a change is reviewed against: the principles of a corpus, their violations, and the
@@ -95,7 +94,7 @@ func (s *RuleSet) On(today config.Date) *RuleSet {
 	return &out
 }
 
-// Resolve finds a violation, an anti-pattern, or a principle ("api/P4", "api P4", "SEC-001"), also by a
+// Resolve finds a violation, an anti-pattern, or a principle ("api/P4", "api P4"), also by a
 // former name. The error is an [UnknownError].
 func (s *RuleSet) Resolve(name string) (Target, error) {
 	if target := s.find(name); target.ID != "" {
@@ -134,16 +133,6 @@ func (s *RuleSet) findPrinciple(name string) *corpus.Principle {
 	now, _ := s.Corpus.Successor(corpus.ParseName(name))
 	if p := s.Corpus.PrincipleNamed(now); p != nil && p.ID() == now.ID {
 		return p
-	}
-	domain, title, found := strings.Cut(name, ": ") // "style: Wrap long lines" cites an adopted rule without an id
-	d := s.Corpus.DomainByName(domain)
-	if !found || !d.Selected() {
-		return nil
-	}
-	slug := parse.Slug(title)
-	hasTitle := func(p *corpus.Principle) bool { return parse.Slug(p.Title) == slug }
-	if i := slices.IndexFunc(d.Principles, hasTitle); i >= 0 {
-		return d.Principles[i]
 	}
 	return nil
 }

@@ -211,7 +211,7 @@ func firstOf(heading string, entries []string) string {
 // principlesAround returns the principle whose statement contains a block. For other blocks, it
 // returns the principles that their heading cites.
 func principlesAround(doc *corpus.Document, b *parse.Block) []*corpus.Principle {
-	defined := doc.Selected
+	var defined []*corpus.Principle
 	if doc.Kind == corpus.KindFirstPrinciples {
 		defined = doc.Domain.Principles
 	}

@@ -29,10 +29,6 @@ func Domain(c *corpus.Corpus, name, title string, principles []string) (source.C
 				"use -C with that folder, or else name a path outside it, such as rules/%s", other, path.Base(folder))
 		}
 	}
-	if d := c.DomainByName(path.Base(folder)); d.Selected() {
-		return source.Change{}, fmt.Errorf("the domain %s already exists in %s; choose another name",
-			d.Name, d.First.Path)
-	}
 	if d := findDomain(c, folder); d != nil && !lacksRow(c, d.First.Path) {
 		return source.Change{}, fmt.Errorf("the domain %s already exists; "+
 			"to add a principle, run atelier new principle %s TITLE", d.Name, d.Name)
@@ -55,9 +51,6 @@ func Document(c *corpus.Corpus, name, title string, applies []string) (source.Ch
 	if d == nil {
 		names := xslices.Map(c.Domains, func(d *corpus.Domain) string { return d.Name })
 		return source.Change{}, fmt.Errorf("no domain is named %q%s", name, fuzzy.DidYouMean(name, names))
-	}
-	if err := d.RequireFormat(); err != nil {
-		return source.Change{}, err
 	}
 	if len(applies) == 0 {
 		return source.Change{}, missingAppliesError(d)

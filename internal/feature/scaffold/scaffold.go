@@ -183,3 +183,8 @@ func isWritten(fsys fs.FS, file source.Change) bool {
 	content, err := safefs.ReadFile(fsys, file.Path, safefs.MaxFileSize)
 	return err == nil && bytes.Equal(content, file.New)
 }
+
+// PlainConfig is the smallest atelier.yaml for a folder of plain Markdown.
+const PlainConfig = `# Check all Markdown files, except those of a separate corpus in a subfolder.
+pages: "**/*.md"
+`

@@ -32,8 +32,7 @@ func newAgents(a *app) *cobra.Command {
 		Use:   "sync",
 		Short: "Write your principles into the files that coding agents read",
 		Long: `Writes your principles and their violations for coding agents and hosted
-reviewers. For adopted rules, it points them at your documents. Commit the
-files. Agents can use them without atelier.
+reviewers. Commit the files. Agents can use them without atelier.
 
   agents-md   AGENTS.md, .agents/skills, and .atelier/rules
   claude      .claude/skills and .atelier/rules

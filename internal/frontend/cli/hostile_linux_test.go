@@ -264,24 +264,6 @@ func hostileInputs() map[string]func(size int) map[string]string {
 		}
 		return withPrinciples(map[string]string{".atelier-baseline.json": "{\"schema\": 1, \"findings\": [" + b.String() + "\n]}\n"})
 	}
-	selected := func(form, start, format string) {
-		out["selected rules, each "+form] = func(size int) map[string]string {
-			const length = 300 // bytes of ordinary text that a rule counts as, because it gets a page of its own
-			var b strings.Builder
-			for i := range size / length {
-				fmt.Fprintf(&b, format, i)
-			}
-			return map[string]string{
-				"atelier.yaml": "principles: [{files: rules.md, each: " + form + "}]\n",
-				"rules.md":     "# Rules\n\n" + start + b.String(),
-			}
-		}
-	}
-	selected("h2", "", "## R-%d: Wait\n\nA wait has an end, as in R-0.\n\n")
-	introduction := "## " + strings.Repeat("Waits ", 2000) + "\n\n" + strings.Repeat("Status: open ", 2000) + "\n\n"
-	selected("item", introduction, "- End each <wait>. See [part %d](gone.md).\n")
-	selected("paragraph", "", "A wait MUST end after %d seconds.\n\n")
-	selected("row", "| Id | Rule |\n|--|--|\n", "| 1.%d | End each wait. |\n")
 	out["domains"] = func(size int) map[string]string {
 		files := map[string]string{}
 		const length = 2000 // of a document that says something

@@ -117,7 +117,7 @@ func (o *reviewExportOptions) links(ctx context.Context, s *workspace.Snapshot) 
 	case site.Repository != "" && (forPullRequest || w.IsRemote()):
 		return review.RepositoryLinks(repourl.Repository(site.Repository), w.RepositoryPrefix())
 	case site.BaseURL != "" && w.IsRemote():
-		return review.SiteLinks(s.Corpus(), site.BaseURL)
+		return review.SiteLinks(site.BaseURL)
 	case !forPullRequest:
 		return review.FileLinks(w.PrefixFrom(o.output))
 	}

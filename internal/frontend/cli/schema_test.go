@@ -28,7 +28,7 @@ func output(t *testing.T, args ...string) []byte {
 	return stdout.Bytes()
 }
 
-// corpora returns the roots whose output is validated: a small broken corpus, one with selected rules, and the
+// corpora returns the roots whose output is validated: a small broken corpus and the
 // samples. Long tests add this repository. The root of a missing sample is "".
 func corpora(t *testing.T) map[string]string {
 	broken := t.TempDir()
@@ -39,10 +39,7 @@ func corpora(t *testing.T) map[string]string {
 	if err := os.WriteFile(filepath.Join(broken, "domains", "a", "first-principles.md"), []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	own := docReader{t: t, dir: t.TempDir()}
-	own.write("atelier.yaml", "principles: [{files: rules/*.md, each: h2}]\n")
-	own.write("rules/a.md", "# A\n\n## SEC-001: Encrypt\n\nYou must encrypt.\n\n| Violation | Principle |\n|---|---|\n| Plain text | SEC-001 |\n")
-	roots := map[string]string{"own ids": own.dir, "a broken corpus": broken}
+	roots := map[string]string{"a broken corpus": broken}
 	if longtest.Enabled() {
 		roots["this repository"] = corpustest.Bundled(t)
 	}

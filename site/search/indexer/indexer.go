@@ -53,9 +53,7 @@ type unitBuilder struct {
 	// bySection[nil] is the unit of the document itself.
 	bySection map[*parse.Section]*search.Unit
 	byRow     map[*parse.Row]*search.Unit
-	// selected has the units of the document's selected rules, in order.
-	selected []*search.Unit
-	quiet    map[*parse.Block]bool // cells that are not searched
+	quiet     map[*parse.Block]bool // cells that are not searched
 }
 
 // documentUnits returns what a search can find in a document. Each text is in only one
@@ -72,7 +70,6 @@ func (s *indexer) documentUnits(d *corpus.Document) []*search.Unit {
 	b.sections()
 	b.asides()
 	b.rows()
-	b.selectedRules()
 	b.text()
 	return b.units
 }
@@ -88,7 +85,7 @@ func (b *unitBuilder) document() {
 	name := strings.TrimSuffix(d.Path, path.Ext(d.Path))
 	ids := []string{path.Base(name), name, d.Path}
 	title := b.s.ShortTitle(d)
-	if d.InFormatDomain() {
+	if d.Domain != nil {
 		ids = append(ids, strings.TrimPrefix(name, d.Domain.Collection+"/"))
 		if d == d.Domain.First {
 			ids = append(ids[1:], d.Domain.Short, d.Domain.Name, d.Domain.Path)
@@ -399,7 +396,7 @@ func (b *unitBuilder) text() {
 		if block.Kind == parse.HeadingBlock || block.Generated || b.quiet[block] {
 			continue
 		}
-		u := cmp.Or(rowOf[block], b.explainedEntry(block), b.selectedAt(block.Span.Start), unit(block.Section))
+		u := cmp.Or(rowOf[block], b.explainedEntry(block), unit(block.Section))
 		isProse := rowOf[block] == nil && block.Kind == parse.ParagraphBlock && !block.Header
 		if isProse && !strings.HasSuffix(u.Excerpt, "…") {
 			excerpt := strings.TrimSpace(u.Excerpt + " " + b.s.named(block, references[block]))
@@ -418,7 +415,7 @@ func (b *unitBuilder) text() {
 		texts[u] = append(texts[u], h.Text)
 	}
 	for _, f := range b.doc.Fences {
-		u := cmp.Or(b.selectedAt(f.Span.Start), unit(f.Section))
+		u := unit(f.Section)
 		texts[u] = append(texts[u], f.Text)
 	}
 	for u, in := range terms {

@@ -30,7 +30,7 @@
   function readCheck(element, section) {
     const id = element.dataset.id;
     const names = `${section.title} ${id ?? ""}`;
-    const summary = [...comments.context(element), ...all(":scope > :is(p, .text)", element)];
+    const summary = all(":scope > :is(p, .text)", element);
     const violations = all(":scope > .breaks > li", element).map((row) => {
       const text = `${names} ${row.dataset.id} ${row.firstChild.textContent}`;
       return { row, id: row.dataset.id, text, box: addCheckbox(row) };
@@ -143,7 +143,6 @@
       const isOpen = unfold?.checked || check.unfolded || unfolded.includes(check);
       check.folder?.setAttribute("aria-expanded", isOpen);
     }
-    for (const part of all(".check-part, .check-group")) part.hidden = !$(".check:not([hidden])", part);
     for (const section of sections) {
       const isEmpty = section.checks.every((check) => check.element.hidden);
       section.element.hidden = !chosen.includes(section) || isEmpty;

@@ -61,21 +61,12 @@ const comments = (() => {
     return `([${label}](${url})${place})`;
   }
 
-  // context returns the heading and the sentence that introduce a check. Without them, a pitfall reads like advice.
-  function context(check) {
-    const heading = check.closest(".check-part").firstElementChild;
-    const introduction = check.closest(".check-group").firstElementChild;
-    return [heading, introduction].filter((element) => element.matches("h3, p"));
-  }
-
-  // rule returns a principle with its context and its lead, in the shape that it has in every checklist.
+  // rule returns a principle with its lead, in the shape that it has in every checklist.
   function rule(check) {
     const title = `**${markdown($(".check-head b", check))}**`;
     if (!check.dataset.id) return `${title} in ${markdown($("h2", check.closest(".checks")))}`;
-    const introductions = context(check).map(markdown);
-    const start = introductions.map((text) => (text.endsWith(":") ? `${text} ` : `${text} › `)).join("");
     const label = markdown($("a.source", check));
-    const name = `${start}${title} ${citation(check, label)}`;
+    const name = `${title} ${citation(check, label)}`;
     const lead = all(":scope > :is(.check-lead, .text)", check).map((part) => markdown(part).trim());
     return lead.length ? `${name}: ${lead.join("\n")}` : name;
   }
@@ -125,5 +116,5 @@ const comments = (() => {
     return paragraphs.join("\n\n");
   }
 
-  return { context, forItem, forReview, linksAreLocal };
+  return { forItem, forReview, linksAreLocal };
 })();

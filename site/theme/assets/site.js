@@ -245,25 +245,21 @@
     mark();
   }
 
-  // The filter bar filters elements with data-in by words and by group, and the rows of a document by words.
+  // The filter bar filters the rows of a document by words.
   function filtering() {
     const bar = $(".filter"),
-      entries = all("[data-in], .filtered tbody tr");
+      entries = all(".filtered tbody tr");
     if (!bar || !entries.length) return;
     const words = $("input", bar),
-      group = $("select", bar),
       out = $("output", bar);
     const run = () => {
-      const want = words.value.toLowerCase().split(/\s+/).filter(Boolean),
-        chosen = group ? group.value : "";
+      const want = words.value.toLowerCase().split(/\s+/).filter(Boolean);
       let n = 0;
       for (const el of entries) {
         const text = el.textContent.toLowerCase();
-        el.hidden = !((!chosen || chosen === el.dataset.in) && want.every((w) => text.includes(w)));
+        el.hidden = !want.every((w) => text.includes(w));
         n += !el.hidden;
       }
-      const filtered = want.length > 0 || chosen !== "";
-      for (const g of all("[data-group]")) g.hidden = filtered && !$("[data-in]:not([hidden])", g);
       out.textContent = n === entries.length ? `${n}` : `${n} of ${entries.length}`;
       $(".none").hidden = n > 0;
     };
