@@ -48,6 +48,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
@@ -131,7 +132,12 @@ func RunCases(t *testing.T, catalog check.Catalog, rules []*check.Rule, update b
 			t.Errorf("the catalog extends %s, which isn't a rule", name)
 		}
 	}
+	quiet := QuietOnBase(t, rules)
 	for _, rule := range check.Combine(catalog) {
+		// A rule's own cases need it, even if it fires on the base.
+		rules := xslices.Filter(rules, func(r *check.Rule) bool {
+			return r.Name == rule.Name || slices.Contains(quiet, r)
+		})
 		t.Run(strings.ReplaceAll(rule.Name, "/", "-"), func(t *testing.T) {
 			folder := filepath.Join("testdata", strings.ReplaceAll(rule.Name, "/", "-"))
 			cases, _ := filepath.Glob(filepath.Join(folder, "*.txtar"))

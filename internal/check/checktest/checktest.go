@@ -3,7 +3,11 @@ package checktest
 
 import (
 	"context"
+	"slices"
+	"testing"
 
+	"atelier/internal/base/diag"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 )
@@ -20,4 +24,14 @@ func WithOptIn(rules []*check.Rule) []*check.Rule {
 		r.OptIn = false
 	}
 	return rules
+}
+
+// QuietOnBase returns the rules that have no finding in [Base]. Tests that start from that corpus run only these, so
+// a new rule that fires there fails one test, and not all of them.
+func QuietOnBase(t testing.TB, rules []*check.Rule) []*check.Rule {
+	t.Helper()
+	findings := Findings(t, Base(), rules)
+	return xslices.Filter(rules, func(r *check.Rule) bool {
+		return !slices.ContainsFunc(findings, func(d *diag.Diagnostic) bool { return d.Rule == r.Name })
+	})
 }

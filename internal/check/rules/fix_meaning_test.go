@@ -32,7 +32,7 @@ func TestFixesKeepTheMeaning(t *testing.T) {
 		tree := checktest.Base()
 		start := string(tree[topic]) + "\nSee "
 		tree[topic] = []byte(start + text)
-		findings := checktest.Findings(t, tree, workspace.Rules())
+		findings := checktest.Findings(t, tree, checktest.QuietOnBase(t, workspace.Rules()))
 		if errors, warnings, _ := diag.Count(findings); errors+warnings != 1 {
 			t.Errorf("%s: want one finding, got:\n%s", text, checktest.Lines(findings))
 		}

@@ -55,7 +55,7 @@ func TestFormatEdits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	base, all, name := formatCorpus(t), workspace.Rules(), ""
+	base, all, name := formatCorpus(t), checktest.QuietOnBase(t, workspace.Rules()), ""
 	for line := range strings.SplitSeq(string(edits), "\n") {
 		if line == "" || line[0] == '#' {
 			continue

@@ -58,7 +58,7 @@ func linkRules(t *testing.T, others ...*check.Rule) []*check.Rule {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return append(selected, others...)
+	return append(checktest.QuietOnBase(t, selected), others...)
 }
 
 // TestLinkRelatedLocations checks what a finding shows beside its message: the other
@@ -180,7 +180,7 @@ func TestManifestRowsAreNoReferences(t *testing.T) {
 // either.
 func TestGeneratedText(t *testing.T) {
 	begin, end := "\n<!-- atelier:begin block -->\n\n", "\n<!-- atelier:end -->\n"
-	selected, err := check.Select(workspace.Rules(), []string{"link", "markdown/accidental-list"}, nil)
+	selected, err := check.Select(checktest.QuietOnBase(t, workspace.Rules()), []string{"link", "markdown/accidental-list"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,7 +37,8 @@ var update = flag.Bool("update", false, "rewrite the expected findings of the ca
 
 func TestBaseCorpus(t *testing.T) {
 	for _, d := range checktest.Findings(t, checktest.Base(), checktest.WithOptIn(workspace.Rules())) {
-		t.Errorf("the base corpus is not sound: %s", checktest.Concise(d))
+		t.Errorf("%s fires on the corpus that the cases share, so the cases of other rules run without it; "+
+			"correct the rule, or internal/check/checktest/base.txtar:\n%s", d.Rule, checktest.Concise(d))
 	}
 }
 
