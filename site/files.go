@@ -70,7 +70,7 @@ func (s *Site) searchIndex() *search.Index {
 
 // searchFiles writes the search index and its client.
 func (s *Site) searchFiles(sink outdir.Sink) error {
-	for shard := range s.searchIndex().Shards() {
+	for _, shard := range s.searchIndex().Shards() {
 		if err := sink(shardURL(shard), contentWriter(shard.Script())); err != nil {
 			return err
 		}

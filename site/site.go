@@ -78,7 +78,7 @@ func Prepare(c *corpus.Corpus, fsys fs.FS, o Options) (*Site, error) {
 	for _, name := range s.catalog.Routes.Files() {
 		s.copied[s.catalog.Routes.File(name)] = name
 	}
-	s.shards = sync.OnceValue(func() []search.Shard { return slices.Collect(s.searchIndex().Shards()) })
+	s.shards = sync.OnceValue(func() []search.Shard { return s.searchIndex().Shards() })
 	return s, s.collision()
 }
 

@@ -195,9 +195,7 @@ func (b *tab) hear(event any) {
 		}
 		b.faults = append(b.faults, fmt.Sprintf("an error of a script at %s:%d: %s", e.ExceptionDetails.URL, e.ExceptionDetails.LineNumber+1, text))
 	case *log.EventEntryAdded:
-		// From disk, Chromium doesn't preload the font, and loads it with the stylesheet instead.
-		ahead := strings.HasPrefix(b.site.root, "file:") && strings.Contains(e.Entry.Text+e.Entry.URL, ".woff2")
-		if !ahead && (e.Entry.Level == log.EntryLevelError || e.Entry.Level == log.EntryLevelWarning) {
+		if e.Entry.Level == log.EntryLevelError || e.Entry.Level == log.EntryLevelWarning {
 			b.faults = append(b.faults, fmt.Sprintf("the console says: %s %s", e.Entry.Text, e.Entry.URL))
 		}
 	case *network.EventRequestWillBeSent:

@@ -93,13 +93,13 @@ func TestWords(t *testing.T) {
 // TestShards checks that shards do not depend on anything but the units.
 func TestShards(t *testing.T) {
 	cases := readCases(t, "testdata/cases.json")
-	first := slices.Collect(cases.Index().Shards())
+	first := cases.Index().Shards()
 	for range 5 {
-		if !slices.Equal(first, slices.Collect(cases.Index().Shards())) {
+		if !slices.Equal(first, cases.Index().Shards()) {
 			t.Fatal("two indexes of the same units differ")
 		}
 	}
-	if names := len(slices.Collect(search.New(nil).Shards())); names != 2 {
+	if names := len(search.New(nil).Shards()); names != 2 {
 		t.Errorf("an index of nothing has %d shards, want the directory and the spelling", names)
 	}
 }

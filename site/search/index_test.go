@@ -40,3 +40,20 @@ func TestEliasCodes(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+// TestBuildsShareNoShardName checks that a browser can't mix the shards in its cache with those of a new deployment.
+func TestBuildsShareNoShardName(t *testing.T) {
+	names := map[string]int{}
+	for _, word := range []string{"zebra", "quagga"} {
+		index := New(nil)
+		index.Add(Page{URL: "a.html", Title: "Depot"}, []*Unit{{Kind: Document, Label: "Depot", Body: word}})
+		for _, shard := range index.Shards() {
+			names[shard.Name]++
+		}
+	}
+	for name, builds := range names {
+		if builds > 1 && name != "index" { // browsers always load that one again
+			t.Errorf("both builds have a shard named %s", name)
+		}
+	}
+}

@@ -2,6 +2,8 @@ package search
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"iter"
@@ -20,6 +22,9 @@ import (
 //	t0, t1, … sorted terms, with the units that contain them
 //	u0, u1, … the text of results, unitsPerShard units each
 //	spelling  the words for typo correction, and possible compounds
+//
+// The names of all but the first also end with a version, which is a hash of their content. So after a deployment, a
+// browser can't combine new shards with those in its cache.
 //
 // Numbers are packed into characters of [alphabet], which keeps them small after gzip. Term lists are sorted
 // and front-coded: a capital letter encodes the length of the prefix shared with the previous term.
@@ -55,26 +60,28 @@ func quote(text string) string {
 }
 
 // Shards returns all scripts of the index. You can't add pages afterward.
-func (x *Index) Shards() iter.Seq[Shard] {
+func (x *Index) Shards() []Shard {
 	x.finished.Do(x.finish)
-	return func(yield func(Shard) bool) {
-		var firsts []string
-		for first, text := range x.termShards() {
-			if !yield(Shard{"t" + strconv.Itoa(len(firsts)), text}) {
-				return
-			}
-			firsts = append(firsts, first)
-		}
-		if !yield(Shard{"index", x.directory(firsts)}) || !yield(Shard{"spelling", x.spellingShard()}) {
-			return
-		}
-		for i := 0; i < len(x.units); i += unitsPerShard {
-			units := x.units[i:min(i+unitsPerShard, len(x.units))]
-			if !yield(Shard{"u" + strconv.Itoa(i/unitsPerShard), unitShard(units)}) {
-				return
-			}
-		}
+	var shards []Shard
+	var firsts []string
+	for first, text := range x.termShards() {
+		shards = append(shards, Shard{"t" + strconv.Itoa(len(firsts)), text})
+		firsts = append(firsts, first)
 	}
+	shards = append(shards, Shard{"spelling", x.spellingShard()})
+	for i := 0; i < len(x.units); i += unitsPerShard {
+		units := x.units[i:min(i+unitsPerShard, len(x.units))]
+		shards = append(shards, Shard{"u" + strconv.Itoa(i/unitsPerShard), unitShard(units)})
+	}
+	hash := sha256.New()
+	for _, s := range shards {
+		fmt.Fprintf(hash, "%s %d %s", s.Name, len(s.Text), s.Text)
+	}
+	version := hex.EncodeToString(hash.Sum(nil)[:6])
+	for i := range shards {
+		shards[i].Name += "." + version
+	}
+	return append(shards, Shard{"index", version + "\n" + x.directory(firsts)})
 }
 
 // directory returns the "index" shard. Line 1 has the first term of each term shard. Line 2 has packed

@@ -1,4 +1,4 @@
-// Loads and decodes the shards that encode.go writes. They are script elements, so the search works from disk.
+// Loads and decodes the shards that shards.go writes. They are script elements, so the search works from disk.
 
 const base = document.currentScript.src.replace(/[^\/]*$/, "search/");
 const root = base.replace(/assets\/search\/$/, "");
@@ -9,12 +9,14 @@ const api = (window.atelierSearch = (name, text) => {
   texts[name] = text;
 });
 
-function load(name) {
+// load returns the text of a shard. The names of the others come from the index, so that must not come from a cache.
+function load(shard) {
+  const name = shard === "index" ? shard : `${shard}.${dir.version}`;
   return (
     loads[name] ||
     (loads[name] = new Promise((done, failed) => {
       const s = document.createElement("script");
-      s.src = base + name + ".js";
+      s.src = base + name + ".js" + (name === "index" ? "?" + Date.now() : "");
       s.onload = () => {
         done(texts[name]);
       };
@@ -73,9 +75,10 @@ let dir;
 async function loadDirectory() {
   const text = await load("index");
   if (dir) return;
-  const [firsts, numbers, synonyms, stopWords, ...pages] = text.split("\n"),
+  const [version, firsts, numbers, synonyms, stopWords, ...pages] = text.split("\n"),
     r = reader(numbers);
   dir = {
+    version,
     firsts: firsts ? firsts.split(" ") : [],
     stopWords: new Set(stopWords.split(" ")),
     synonyms: new Map(),

@@ -15,7 +15,7 @@ func BenchmarkSearchIndex(b *testing.B) {
 	}
 	b.ReportAllocs()
 	for b.Loop() {
-		for shard := range indexOf(c).Shards() {
+		for _, shard := range indexOf(c).Shards() {
 			shard.Script()
 		}
 	}

@@ -338,6 +338,9 @@ func (s *indexer) named(block *parse.Block, references []*corpus.Reference) stri
 	text := block.Prose.Text
 	at := 0
 	for _, ref := range references { // in the order of the text
+		if ref.Kind == corpus.ToCore {
+			continue // the text has its title already
+		}
 		if name := s.Label(ref, source.Span{}); name != "" && ref.Mention.Start >= at {
 			out.WriteString(text[at:ref.Mention.Start] + name)
 			at = ref.Mention.End

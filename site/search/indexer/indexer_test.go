@@ -134,3 +134,15 @@ Nobody has questioned D-001.
 		t.Errorf("asides and decisions (-want +got):\n%s", diff)
 	}
 }
+
+func TestExcerptHasTheTitleOfACoreOnce(t *testing.T) {
+	c := Load(t, Archive("-- domains/core/first-principles.md --\n# Core\n\n### C1. Correctness\n\nBe right.\n"+
+		"-- domains/a/first-principles.md --\n# A\n\n### P1. One\n\nThis derives from `C1 Correctness`.\n"))
+	var excerpts []string
+	for _, u := range indexer.Units(catalog.New(c, catalog.Options{}), c.Domains[0].First) {
+		excerpts = append(excerpts, u.Excerpt)
+	}
+	if !slices.Contains(excerpts, "This derives from C1 Correctness.") {
+		t.Errorf("the excerpts are %q", excerpts)
+	}
+}

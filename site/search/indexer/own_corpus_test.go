@@ -147,7 +147,7 @@ func TestJudgedQueries(t *testing.T) {
 func measureAnswers(t *testing.T, x *search.Index, queries []string, answers []searchtest.Answer) {
 	t.Helper()
 	sizes := map[string]int{}
-	for s := range x.Shards() {
+	for _, s := range x.Shards() {
 		sizes[s.Name+".js"] = gzipped(s.Script())
 	}
 	var firsts []int
@@ -173,7 +173,7 @@ func TestSearchBudgets(t *testing.T) {
 	}
 	x, text := ownIndex(t)
 	total := 0
-	for s := range x.Shards() {
+	for _, s := range x.Shards() {
 		total += gzipped(s.Script())
 	}
 	share := float64(total) / float64(text)

@@ -17,7 +17,7 @@ function fresh() {
     createElement: () => ({}),
     head: {
       append(script) {
-        const name = path.basename(script.src);
+        const name = path.basename(script.src).split("?")[0];
         loaded.push(name);
         shards[name] ||= new vm.Script(fs.readFileSync(path.join(folder, name), "utf8"));
         shards[name].runInContext(context);

@@ -87,7 +87,7 @@ func run(t testing.TB, index *search.Index, request map[string]any) Output {
 	}
 	dir := t.TempDir()
 	files := map[string][]byte{"search.js": client, "run.js": runner}
-	for s := range index.Shards() {
+	for _, s := range index.Shards() {
 		files[s.Name+".js"] = s.Script()
 	}
 	for name, content := range files {

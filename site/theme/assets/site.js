@@ -5,6 +5,14 @@
   const root = document.documentElement;
   const $ = (s, from = document) => from.querySelector(s);
   const all = (s, from = document) => [...from.querySelectorAll(s)];
+  // From disk, browsers refuse to preload a font, and log an error.
+  if (location.protocol !== "file:") {
+    for (const font of ["geist-latin", "source-serif-latin"]) {
+      const href = new URL(font + ".woff2", document.currentScript.src);
+      const preload = { rel: "preload", as: "font", type: "font/woff2", crossOrigin: "anonymous", href };
+      document.head.append(Object.assign(document.createElement("link"), preload));
+    }
+  }
   const store = {
     get(k) {
       try {
