@@ -25,6 +25,9 @@ func (c *Corpus) UnreadFiles() []*diag.Diagnostic {
 // SeparateCorpora returns the subfolders that are skipped because they are corpora of their own.
 func (c *Corpus) SeparateCorpora() []string { return slices.Concat(c.Config.Corpora, c.tree.Corpora) }
 
+// HiddenRoadmaps returns the roadmaps in hidden folders that aren't read, because the setting "roadmap" is missing.
+func (c *Corpus) HiddenRoadmaps() []string { return c.tree.HiddenRoadmaps(c.Config) }
+
 // Strays returns the principles documents that aren't read because neither "collections" nor "pages" has them.
 func (c *Corpus) Strays() []string { return c.tree.Strays }
 

@@ -2,56 +2,47 @@ package workspace
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"io/fs"
+	"path"
 	"regexp"
 	"strings"
 
 	"atelier/internal/base/config"
-	"atelier/internal/base/git"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
+	"atelier/internal/feature/roadmap"
 	"atelier/internal/feature/scaffold"
 )
 
-// AdoptedSettings returns the change of the settings that an existing repository needs, or none.
-func (s *Snapshot) AdoptedSettings(ctx context.Context) []source.Change {
+// AdoptedSettings returns the change of the settings that an existing repository needs, or none. It names the only
+// hidden roadmap, and the only phase file next to the roadmap.
+func (s *Snapshot) AdoptedSettings() []source.Change {
+	c := s.corpus
 	settings := s.configFile.content
-	if cfg := s.corpus.Config; cfg.Plain && cfg.File == "" {
+	if c.Config.Plain && c.Config.File == "" {
 		settings = []byte(scaffold.PlainConfig)
 	}
-	if name := s.hiddenRoadmap(ctx); name != "" {
-		edited := config.AddSetting(settings, "roadmap", name)
-		if _, err := s.workspace.parseConfig(inputFile{content: edited}); err == nil {
-			settings = edited
+	// set returns the file that a setting names afterward. It keeps a file that exists.
+	set := func(key, current string, candidates []string) string {
+		if exists, _, _ := c.Find(current); exists || len(candidates) != 1 || s.workspace.options.ConfigFile != "" {
+			return current
 		}
+		edited := config.AddSetting(settings, key, candidates[0])
+		if _, err := s.workspace.parseConfig(inputFile{content: edited}); err != nil {
+			return current
+		}
+		settings = edited
+		return candidates[0]
+	}
+	plan := set("roadmap", c.Config.Roadmap, c.HiddenRoadmaps())
+	if exists, _, _ := c.Find(plan); exists && !c.Config.Plain {
+		set("phase", c.Config.Phase, roadmap.FindStates(c, path.Dir(plan)))
 	}
 	if bytes.Equal(settings, s.configFile.content) {
 		return nil
 	}
 	return []source.Change{{Path: config.FileName, Old: s.configFile.content, New: settings}}
-}
-
-// hiddenRoadmap returns the only ROADMAP.md that git tracks, if it is in a hidden folder and the settings could name
-// it. Otherwise, it returns "".
-func (s *Snapshot) hiddenRoadmap(ctx context.Context) string {
-	cfg := s.corpus.Config
-	if cfg.Plain || cfg.Origins["roadmap"] != "" || s.workspace.options.ConfigFile != "" {
-		return ""
-	}
-	repository, err := git.Open(ctx, s.workspace.dir)
-	if err != nil {
-		return ""
-	}
-	names, err := repository.TrackedNamed(ctx, cfg.Roadmap)
-	if err != nil || len(names) != 1 || !config.Hidden(names[0]) {
-		return ""
-	}
-	if exists, _, _ := s.corpus.Find(names[0]); !exists {
-		return ""
-	}
-	return names[0]
 }
 
 var siteLine = regexp.MustCompile(`(?m)^/?_site/?\r?$`)

@@ -25,9 +25,9 @@ func findRoot(dir string) (string, error) {
 }
 
 // RootOf returns the nearest corpus root at or above an absolute folder, or else the top of its git
-// repository, or "".
+// repository, or "". It never leaves that repository.
 func RootOf(folder string) string {
-	return cmp.Or(safefs.FindUp(folder, isCorpus), safefs.FindUp(folder, isGitRoot))
+	return safefs.FindUp(folder, func(dir string) bool { return isCorpus(dir) || isGitRoot(dir) })
 }
 
 // isCorpus reports whether a folder is the root of a corpus.

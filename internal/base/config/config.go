@@ -66,7 +66,7 @@ type Config struct {
 	// Plain means that no file has a role because of its place, see [Config.UsePlain]. To learn
 	// whether a tree has principles, use Corpus.HasDomains.
 	Plain bool
-	// Corpora are the folders of a plain tree that are corpora of their own.
+	// Corpora are the folders of a plain tree that are corpora of their own, unless the settings exclude them.
 	Corpora []string
 	// Files are all files of a plain tree.
 	Files []string
@@ -197,7 +197,7 @@ func (c *Config) HasLayout() bool {
 // except those in the folders of corpora and built sites.
 func (c *Config) UsePlain(files, corpora, sites []string) {
 	c.Plain = true
-	c.Corpora = corpora
+	c.Corpora = xslices.Filter(corpora, func(folder string) bool { return !c.Excluded(path.Join(folder, FileName)) })
 	c.Files = files
 	c.Collections = []string{EveryFile}
 	c.Pages = nil

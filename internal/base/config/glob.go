@@ -30,6 +30,8 @@ func GlobProblem(glob string) string {
 		return fmt.Sprintf("the glob %q is longer than %d bytes: write several short globs", shown, maxGlobLength)
 	case !doublestar.ValidatePattern(glob):
 		return fmt.Sprintf("%q isn't a valid glob", glob)
+	case strings.HasPrefix(glob, "!"):
+		return fmt.Sprintf("the glob %q starts with “!”, which isn't supported: list only the files to include", shown)
 	case !isBelowRoot(glob):
 		return fmt.Sprintf("%q: globs must be relative to the corpus root and use forward slashes", glob)
 	case strings.Count(glob, "/") > maxFolders:
@@ -77,7 +79,7 @@ func alternatives(glob string) int {
 // every folder, a final slash means all files in a folder, and "./" or "/" is the root.
 func CodeGlob(glob string) string {
 	glob = strings.TrimSpace(glob)
-	if !doublestar.ValidatePattern(glob) {
+	if !doublestar.ValidatePattern(glob) || strings.HasPrefix(glob, "!") {
 		return glob // so that the error quotes what the user wrote
 	}
 	if strings.HasSuffix(glob, "/") {

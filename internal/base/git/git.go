@@ -222,9 +222,3 @@ func (r *Repository) Tracks(ctx context.Context, name string) (bool, error) {
 	out, err := r.run(ctx, "ls-files", "--cached", "-z", "--", ":(literal,icase)"+name)
 	return len(out) > 0, err
 }
-
-// TrackedNamed returns the paths of the files in the index that have a name, in the folder and below it.
-func (r *Repository) TrackedNamed(ctx context.Context, name string) ([]string, error) {
-	out, err := r.run(ctx, "ls-files", "--cached", "-z", "--", ":(glob)**/"+name)
-	return splitNames(string(out)), err
-}

@@ -38,6 +38,10 @@ func Verify(f *Findings) Verification {
 	if f.Corpus.HasDomains() {
 		counts = slices.Concat(v.traces(), v.matrix(), v.links())
 		v.numbersWithoutDomain()
+		if hidden := f.Corpus.HiddenRoadmaps(); len(hidden) > 0 {
+			v.add("the roadmap "+someOf(hidden)+", because it is in a hidden folder",
+				"name it in the setting “roadmap”, and its phase file in “phase”")
+		}
 	}
 	v.uncheckedParts()
 	if skipped := SkippedSyntax(f.Corpus); skipped != "" {

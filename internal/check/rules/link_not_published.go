@@ -1,12 +1,15 @@
 package rules
 
 import (
+	"slices"
 	"strings"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/parse"
 )
 
@@ -30,12 +33,17 @@ func linkNotPublished(p *check.Pass, d *corpus.Document) {
 
 func unpublishedTarget(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	isMarkdown := source.IsMarkdown(ref.Path)
+	inSeparateCorpus := slices.ContainsFunc(c.SeparateCorpora(), func(folder string) bool {
+		return filetree.InFolder(ref.Path, folder)
+	})
 	gitIgnores := c.Config.GitIgnores(ref.Path)
 	d := atPath(ref).Say("“%s” isn't published on the site: %s", ref.Path, ref.UnpublishedReason).
 		InfoIf(!c.IsStrict(ref.From.Path) && !gitIgnores) // most plain trees are read somewhere else
 	switch {
 	case gitIgnores:
 		return d.Help("add the file to git, or remove the link")
+	case config.Match(c.Config.Exclude, ref.Path) && !inSeparateCorpus:
+		return d.Help("take the file out of the setting “exclude”, set site.repository, or remove the link")
 	case isImage(ref):
 		return d.Help("use an image that the site can publish, such as a PNG file next to the document")
 	case isMarkdown && c.Document(ref.Path) == nil && !strings.HasPrefix(ref.Path, "../"):

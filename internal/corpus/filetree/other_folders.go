@@ -4,8 +4,10 @@ import (
 	"io/fs"
 	"path"
 	"slices"
+	"strings"
 
 	"atelier/internal/base/config"
+	"atelier/internal/base/safefs"
 )
 
 // isSeparate reports whether a folder that no setting names is a built site or a corpus of its own. It records
@@ -24,7 +26,11 @@ func (t *Tree) isSeparate(cfg *config.Config, folder string) bool {
 		sub, err := fs.Sub(t.fsys, folder)
 		isCorpus = err == nil && IsCorpusRoot(sub)
 	}
-	if isCorpus && !cfg.Excluded(folder) && !cfg.Excluded(path.Join(folder, config.FileName)) {
+	switch settings := path.Join(folder, config.FileName); {
+	case !isCorpus:
+	case cfg.Excluded(folder), cfg.Excluded(settings):
+		t.Ignored = append(t.Ignored, folder, settings) // so that the glob matches something
+	default:
 		t.Corpora = append(t.Corpora, folder)
 	}
 	return isCorpus
@@ -39,4 +45,29 @@ func (t *Tree) addHiddenRoadmap(cfg *config.Config) {
 	if info, err := fs.Lstat(t.fsys, name); err == nil && !info.IsDir() {
 		t.document(name, fs.FileInfoToDirEntry(info))
 	}
+}
+
+// HiddenRoadmaps returns the files in hidden folders that are named like the roadmap, unless the settings say which
+// file the roadmap is.
+func (t *Tree) HiddenRoadmaps(cfg *config.Config) (names []string) {
+	if cfg.Plain || cfg.Origins["roadmap"] != "" {
+		return nil
+	}
+	for _, folder := range t.hidden {
+		left := 10_000 // entries, because a hidden folder may be the cache of a tool
+		_ = fs.WalkDir(t.fsys, folder, func(name string, entry fs.DirEntry, err error) error {
+			left--
+			switch {
+			case left < 0:
+				return fs.SkipAll
+			case err != nil:
+			case entry.IsDir() && (safefs.IsGitDir(entry.Name()) || cfg.GitIgnores(name)):
+				return fs.SkipDir
+			case entry.Type().IsRegular() && strings.EqualFold(entry.Name(), cfg.Roadmap) && !cfg.Excluded(name):
+				names = append(names, name)
+			}
+			return nil
+		})
+	}
+	return names
 }

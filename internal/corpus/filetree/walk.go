@@ -40,6 +40,7 @@ type Tree struct {
 	newest    int64                      // the last change of any of them
 	size      int64                      // of the documents, in bytes
 	linked    []string                   // symbolic links in the folders that documents are read from
+	hidden    []string                   // the hidden folders that the walk came across
 	walked    map[string]map[string]bool // the part of dirs that doesn't depend on later lookups
 	textFiles sync.Map                   // see [Tree.File]
 
@@ -90,6 +91,9 @@ func Walk(fsys fs.FS, cfg *config.Config, cache *Cache) (*Tree, error) {
 		t.note(name, entry)
 		switch {
 		case entry.IsDir():
+			if strings.HasPrefix(base, ".") {
+				t.hidden = append(t.hidden, name)
+			}
 			t.noteSkipped(cfg, name)
 			return t.enter(cfg, globs, name)
 		case entry.Type()&fs.ModeSymlink != 0:

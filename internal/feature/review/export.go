@@ -3,6 +3,7 @@ package review
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"atelier/internal/base/repourl"
@@ -90,6 +91,15 @@ func (l *Checklist) WhyEmpty() string {
 		return "No principle applies, because the change has no source file."
 	}
 	return "No principle applies to the changed files."
+}
+
+// WhyIncomplete returns a sentence that says which violations the checklist leaves out, or "".
+func (l *Checklist) WhyIncomplete() string {
+	if !slices.ContainsFunc(l.Domains, func(d *Domain) bool { return d.General }) {
+		return ""
+	}
+	return "This list leaves out the violations of domains without `paths`. " +
+		"To see them, add `--domain NAME`, or give the domain `paths`."
 }
 
 // SiteLinks links to the pages of the site at a URL.

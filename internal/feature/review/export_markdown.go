@@ -110,6 +110,10 @@ func (e Export) forTerminal() string {
 	} else {
 		w.line("", introduction)
 	}
+	if why := e.WhyIncomplete(); why != "" {
+		w.WriteByte('\n')
+		w.line("", why)
+	}
 	w.WriteString(e.pageLink())
 	shown, folded := e.split()
 	for _, d := range shown {

@@ -78,7 +78,7 @@ func gitHubLength(text string) int {
 // shows each line break in a comment.
 func (e Export) pullRequest(room budget) string {
 	w := &pullRequestWriter{markup: markup{escapeMentions: true}, links: e.Link, room: room}
-	w.WriteString(introduction + "\n" + e.pageLink())
+	w.WriteString(strings.TrimSpace(introduction+" "+e.WhyIncomplete()) + "\n" + e.pageLink())
 	shown, folded := e.split()
 	w.domains(shown)
 	if folded != nil && w.room.principles > 0 {

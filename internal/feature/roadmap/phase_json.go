@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
+	"path"
 	"regexp"
 	"strings"
 
@@ -62,6 +64,23 @@ func Files(c *corpus.Corpus) []string {
 		return nil
 	}
 	return []string{c.Config.Phase}
+}
+
+// FindStates returns the JSON files in a folder that have the keys of a phase file, whatever their names are.
+func FindStates(c *corpus.Corpus, folder string) (names []string) {
+	entries, _ := fs.ReadDir(c.FS(), folder) // an unreadable folder has none
+	for _, entry := range entries {
+		name := path.Join(folder, entry.Name())
+		if path.Ext(name) != ".json" || c.Config.Excluded(name) {
+			continue
+		}
+		var keys map[string]json.RawMessage
+		if file, _ := c.File(name); file != nil && json.Unmarshal([]byte(file.Text), &keys) == nil &&
+			keys["phase"] != nil && keys["stage"] != nil && keys["milestone"] != nil {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // UnreadFiles returns the findings that say why phase.json can't be read, if it exists.

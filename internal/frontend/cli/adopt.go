@@ -47,7 +47,7 @@ func (o *adoptOptions) run(ctx context.Context, _ []string) error {
 		return fmt.Errorf("%s already exists, so nothing was written; to replace it, run atelier baseline write%s",
 			check.BaselineFile, workspace.RootFlag(o.root))
 	}
-	files := s.AdoptedSettings(ctx)
+	files := s.AdoptedSettings()
 	after, err := s.With(ctx, files)
 	if err != nil {
 		return err

@@ -7,8 +7,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"atelier/internal/corpus/corpustest"
 )
 
 // docStep matches what a page of the documentation tells its reader to do: write a
@@ -52,15 +50,10 @@ func TestDocs(t *testing.T) {
 	}
 }
 
-// TestDocsLinks checks the documentation with atelier itself, both alone and as part of this
-// repository's corpus. In the corpus, the ids in its examples count as references.
+// TestDocsLinks checks the manual with atelier itself.
 func TestDocsLinks(t *testing.T) {
-	root := corpustest.Bundled(t)
-	docs := filepath.Join(root, "docs")
-	for _, args := range [][]string{{"-C", docs}, {"-C", root, docs}} {
-		if out := output(t, append([]string{"check", "--format", "concise"}, args...)...); len(out) > 0 {
-			t.Errorf("%s", out)
-		}
+	if out := output(t, "check", "--format", "concise", "--fail-on", "warning", "-C", "../../../docs"); len(out) > 0 {
+		t.Errorf("%s", out)
 	}
 }
 

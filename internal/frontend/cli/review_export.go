@@ -40,7 +40,7 @@ For a pull request on GitHub, GitLab, or Gitea, use --format github.`,
   atelier review export --principle messaging/P6 --format json
   atelier review export --document domains/messaging/queues.md -o queues.md
   atelier review export --since origin/main --format github
-  git diff --name-only | atelier review export --paths-from -`,
+  git diff --name-only --no-renames | atelier review export --paths-from -`,
 		Args:        cobra.NoArgs,
 		Annotations: map[string]string{exitOne: "no principle matches the filters"},
 		PreRunE:     requireValues("since", "paths-from", "domain", "document", "principle", "output"),
@@ -80,13 +80,16 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 		o.filter.Change = review.NewChange(paths)
 	}
 	list, err := rules.On(s.Workspace().Today()).Select(o.filter)
+	isData := o.format == "json" || o.format == "csv" // Markdown has the notes itself
 	switch {
 	case err != nil:
 		return review.Suggest(err)
+	case list.WhyIncomplete() != "" && isData:
+		o.note("%s", list.WhyIncomplete())
 	case len(list.Domains) > 0:
 	case list.Change == nil: // for a change, an empty list is normal
 		return failWithFindings("no principle matches the filters")
-	case o.format == "json" || o.format == "csv": // Markdown says it itself
+	case isData:
 		o.note("no principle applies to the changed files")
 	}
 	export := review.Export{Checklist: list, Link: o.links(ctx, s)}
