@@ -14,13 +14,15 @@ jobs:
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
-          fetch-depth: 0 # pages show when their document changed
+          fetch-depth: 0 # for --since, and pages show when their document changed
           persist-credentials: false
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version-file: go.mod
       - name: Check the corpus
-        run: go run ./cmd/atelier check --color always
+        env:
+          QUEUE: ${{ github.event.merge_group.base_sha }} # the base in a merge queue
+        run: go run ./cmd/atelier check --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"} ${QUEUE:+--since "$QUEUE"}
       - name: Build the site
         run: go run ./cmd/atelier build --color always
   test:
