@@ -80,8 +80,8 @@ func (s *builder) home() view {
 		if d := s.onlyDomain(); d != nil {
 			p.Headline = catalog.DomainTitle(d) + ": " + count(len(d.Principles), "principle")
 		}
-		p.Lead = "Look up what went wrong, read the principle behind it, and check for it in your next review."
 	}
+	p.Lead = "Look up what went wrong, read the principle behind it, and check for it in your next review."
 	p.Chain = s.homeChain()
 	p.Examples = s.homeExamples(p.Chain)
 	s.homeCores(p)

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/jsonio"
 	"atelier/internal/base/source"
@@ -66,7 +67,8 @@ func Files(c *corpus.Corpus) []string {
 	return []string{c.Config.Phase}
 }
 
-// FindStates returns the JSON files in a folder that have the keys of a phase file, whatever their names are.
+// FindStates returns the JSON files in a folder that have the keys of a phase file, whatever their names are. If a
+// folder within a hidden one has none, it searches the folder above.
 func FindStates(c *corpus.Corpus, folder string) (names []string) {
 	entries, _ := fs.ReadDir(c.FS(), folder) // an unreadable folder has none
 	for _, entry := range entries {
@@ -79,6 +81,9 @@ func FindStates(c *corpus.Corpus, folder string) (names []string) {
 			keys["phase"] != nil && keys["stage"] != nil && keys["milestone"] != nil {
 			names = append(names, name)
 		}
+	}
+	if above := path.Dir(folder); names == nil && config.Hidden(above) {
+		return FindStates(c, above)
 	}
 	return names
 }
