@@ -40,7 +40,7 @@ func (s *builder) generated(name, page string) template.HTML {
 		guides := matrix.GuideLanguages(s.Corpus)
 		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.Domains, isLanguage), guides...))
 		if len(guides) > 0 {
-			table.Note = matrix.GuidesNote
+			table.Note = "For a language that has only guides, the row counts the principles that they cite."
 		}
 		return s.execute("coverage", table)
 	}
@@ -229,8 +229,8 @@ type coverageTable struct {
 
 type coverageRow struct {
 	row
-	Principles, Documents, Violations int
-	Cells                             []int
+	Principles int
+	Cells      []int
 }
 
 func (s *builder) coverage(page, label string, domains []*corpus.Domain) coverageTable {
@@ -240,14 +240,10 @@ func (s *builder) coverage(page, label string, domains []*corpus.Domain) coverag
 		r := coverageRow{
 			row:        row{Text: catalog.DomainTitle(d), URL: s.documentLink(page, d.First)},
 			Principles: len(d.Principles),
-			Documents:  len(d.Documents),
 			Cells:      make([]int, len(t.Columns)),
 		}
 		if d.First.Kind == corpus.KindGuide { // its title may name only a topic
 			r.Text = nav.NameTitle(d.Name)
-		}
-		for _, doc := range d.Documents {
-			r.Violations += len(doc.Violations())
 		}
 		for _, p := range d.Principles {
 			for _, n := range p.CoreNumbers() {
@@ -259,8 +255,6 @@ func (s *builder) coverage(page, label string, domains []*corpus.Domain) coverag
 			}
 		}
 		t.All.Principles += r.Principles
-		t.All.Documents += r.Documents
-		t.All.Violations += r.Violations
 		t.Rows = append(t.Rows, r)
 	}
 	return t

@@ -93,7 +93,7 @@ func TestCoveragePage(t *testing.T) {
 		}
 		rows = append(rows, strings.Join(cells, " "))
 	}
-	if want := []string{"Domain Principles C1 C2 Documents Violations", "Sample 2 1 1 2 3", "Other 1 1 0 2 2", "All 3 2 1 4 5"}; !slices.Equal(rows, want) {
+	if want := []string{"Domain Principles C1 C2", "Sample 2 1 1", "Other 1 1 0", "All 3 2 1"}; !slices.Equal(rows, want) {
 		t.Errorf("the table is %q, want %q", rows, want)
 	}
 }

@@ -58,12 +58,12 @@ func Render(c *corpus.Corpus, name, path string) (text string, ok bool) {
 	case Domains:
 		return coverage(c, "Domain", collection(c, false)), true
 	case Languages:
-		return languages(c), true
+		return coverage(c, "Language", collection(c, true)), true
 	}
 	return "", false
 }
 
-// Needs reports whether a hand-written page needs a block, because the block would have rows.
+// Needs reports whether a hand-written page needs a block, because it would have rows in the file or on the site.
 func Needs(c *corpus.Corpus, name string) bool {
 	if name == Principles {
 		return len(GeneratedDomains(c)) > 0
@@ -107,11 +107,8 @@ func IsLanguage(d *corpus.Domain) bool { return d.Collection == languagesFolder 
 
 const languagesFolder = "languages"
 
-// GuidesNote explains the rows of [GuideLanguages].
-const GuidesNote = "For a language that has only guides, the row counts the principles that they cite."
-
 // GuideLanguages returns a stand-in domain for each language that has only guides. Its principles are those that the
-// guides cite.
+// guides cite. Only the site shows these rows, because any edit of a guide could outdate them in a file.
 func GuideLanguages(c *corpus.Corpus) []*corpus.Domain {
 	var out []*corpus.Domain
 	byName := map[string]*corpus.Domain{}
@@ -258,27 +255,20 @@ func reason(p *corpus.Principle) string {
 	return parse.Escape(strings.Join(reasons, "; "))
 }
 
-// languages returns the coverage of all languages.
-func languages(c *corpus.Corpus) string {
-	guides := GuideLanguages(c)
-	text := coverage(c, "Language", append(collection(c, true), guides...))
-	if len(guides) > 0 {
-		text += GuidesNote + "\n\n"
-	}
-	return text
-}
-
-// coverage returns a table with each domain's principles per core, unused cores,
-// documents, and violations.
+// coverage returns a table with each domain's principles per core, and its unused cores. It counts nothing that can
+// change without a principle or a trace, because two branches could then outdate it together.
 func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
+	if len(domains) == 0 {
+		return "\n\nNo " + strings.ToLower(label) + " has principles of its own.\n\n"
+	}
 	var b strings.Builder
 	cols := Columns(c)
 	fmt.Fprintf(&b, "\n\n| %s | Principles |", label)
 	for _, col := range cols {
 		fmt.Fprintf(&b, " C%d |", col.Number)
 	}
-	b.WriteString(" Untouched | Documents | Violations |\n")
-	b.WriteString("|---|--:|" + strings.Repeat("--:|", len(cols)) + "---|--:|--:|\n")
+	b.WriteString(" Untouched |\n")
+	b.WriteString("|---|--:|" + strings.Repeat("--:|", len(cols)) + "---|\n")
 	for _, d := range domains {
 		counts := map[int]int{}
 		for _, p := range d.Principles {
@@ -286,32 +276,16 @@ func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 				counts[n]++
 			}
 		}
-		rows := 0
-		written := 0
-		for _, doc := range d.Documents {
-			stated := len(doc.Violations())
-			rows += stated
-			if stated > 0 || !doc.HasBlankViolations() { // atelier new leaves all rows blank
-				written++
+		fmt.Fprintf(&b, "| %s | %d |", parse.Escape(d.Short), len(d.Principles))
+		var untouched []int
+		for _, col := range cols {
+			fmt.Fprintf(&b, " %d |", counts[col.Number])
+			if counts[col.Number] == 0 {
+				untouched = append(untouched, col.Number)
 			}
 		}
-		writeCoverage(&b, parse.Escape(d.Short), len(d.Principles), cols, counts, written, rows)
+		fmt.Fprintf(&b, " %s |\n", cmp.Or(strings.Join(corpus.CoreIDs(untouched), ", "), "none"))
 	}
 	b.WriteByte('\n')
 	return b.String()
-}
-
-func writeCoverage(
-	b *strings.Builder, name string, principles int, cols []Column, counts map[int]int, documents, violations int,
-) {
-	fmt.Fprintf(b, "| %s | %d |", name, principles)
-	var untouched []int
-	for _, col := range cols {
-		fmt.Fprintf(b, " %d |", counts[col.Number])
-		if counts[col.Number] == 0 {
-			untouched = append(untouched, col.Number)
-		}
-	}
-	list := cmp.Or(strings.Join(corpus.CoreIDs(untouched), ", "), "none")
-	fmt.Fprintf(b, " %s | %d | %d |\n", list, documents, violations)
 }

@@ -108,10 +108,10 @@ func TestLinksStartAtTheFileWithTheBlock(t *testing.T) {
 func TestCoverage(t *testing.T) {
 	want := `
 
-| Domain | Principles | C1 | C2 | C3 | Untouched | Documents | Violations |
-|---|--:|--:|--:|--:|---|--:|--:|
-| zeta | 1 | 0 | 0 | 0 | C1, C2, C3 | 1 | 0 |
-| alpha | 2 | 2 | 1 | 0 | C3 | 2 | 3 |
+| Domain | Principles | C1 | C2 | C3 | Untouched |
+|---|--:|--:|--:|--:|---|
+| zeta | 1 | 0 | 0 | 0 | C1, C2, C3 |
+| alpha | 2 | 2 | 1 | 0 | C3 |
 
 `
 	if diff := cmp.Diff(want, render(t, whole(), Domains)); diff != "" {
@@ -119,9 +119,9 @@ func TestCoverage(t *testing.T) {
 	}
 	want = `
 
-| Language | Principles | C1 | C2 | C3 | Untouched | Documents | Violations |
-|---|--:|--:|--:|--:|---|--:|--:|
-| go | 2 | 2 | 1 | 0 | C3 | 1 | 2 |
+| Language | Principles | C1 | C2 | C3 | Untouched |
+|---|--:|--:|--:|--:|---|
+| go | 2 | 2 | 1 | 0 | C3 |
 
 `
 	if diff := cmp.Diff(want, render(t, whole(), Languages)); diff != "" {
@@ -134,9 +134,11 @@ func TestLanguageWithOnlyGuides(t *testing.T) {
 	files["languages/go.md"] = "# Go\n\nIt has a domain, and applies alpha P1.\n"
 	files["languages/nim/errors.md"] = "# Errors\n\nApply alpha P1.\n\n| Violation | Principle |\n|---|---|\n| Discard | alpha P1 |\n"
 	files["languages/nim/tasks.md"] = "# Tasks\n\nApply alpha P1 and alpha P2.\n"
-	const want = "| go | 2 | 2 | 1 | 0 | C3 | 1 | 2 |\n| nim | 2 | 2 | 1 | 0 | C3 | 2 | 1 |\n\n" + GuidesNote + "\n\n"
-	if got := render(t, files, Languages); !strings.HasSuffix(got, want) {
-		t.Errorf("got %s", got)
+	if got := render(t, files, Languages); got != render(t, whole(), Languages) {
+		t.Errorf("guides change the block: %s", got)
+	}
+	if got := GuideLanguages(load(t, files)); len(got) != 1 || got[0].Name != "nim" || len(got[0].Principles) != 2 {
+		t.Errorf("got %v, want only nim, with 2 principles", got)
 	}
 	if !Needs(load(t, map[string]string{"domains/alpha/first-principles.md": alpha, "languages/nim.md": "# Nim\n"}), Languages) {
 		t.Error("a hand-written page doesn't get the table")
