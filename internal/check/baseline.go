@@ -97,22 +97,28 @@ const UnreadTraces = "unread traces"
 
 // NewBaseline returns a baseline that accepts the given findings, with one entry per place.
 func NewBaseline(c *corpus.Corpus, ds []*diag.Diagnostic) *Baseline {
-	b := &Baseline{Entries: []BaselineEntry{}}
+	b := &Baseline{Entries: slices.Concat(BaselineEntries(c, ds)...)}
+	slices.SortFunc(b.Entries, func(x, y BaselineEntry) int {
+		return strings.Compare(x.Path+"\x00"+x.Rule+"\x00"+x.Fingerprint, y.Path+"\x00"+y.Rule+"\x00"+y.Fingerprint)
+	})
+	return b
+}
+
+// BaselineEntries returns, for each finding, the entries that accept it: one per place.
+func BaselineEntries(c *corpus.Corpus, ds []*diag.Diagnostic) [][]BaselineEntry {
+	entries := make([][]BaselineEntry, len(ds))
 	for i, fingerprints := range PlaceFingerprints(c, ds, nil) {
 		d := ds[i]
 		for j, fingerprint := range fingerprints {
 			e := BaselineEntry{Rule: d.Rule, Path: d.File.Path, Fingerprint: fingerprint, Message: d.Message}
 			if len(d.Places) > 1 {
 				e.Path = d.Places[j].File.Path
-				e.Message += " (" + d.Places[j].Name + ")"
+				e.Message = d.Places[j].Message
 			}
-			b.Entries = append(b.Entries, e)
+			entries[i] = append(entries[i], e)
 		}
 	}
-	slices.SortFunc(b.Entries, func(x, y BaselineEntry) int {
-		return strings.Compare(x.Path+"\x00"+x.Rule+"\x00"+x.Fingerprint, y.Path+"\x00"+y.Rule+"\x00"+y.Fingerprint)
-	})
-	return b
+	return entries
 }
 
 // Encode returns the baseline as JSON, with one entry per line so that it merges well.

@@ -48,6 +48,7 @@ func HasNewPlace(d *diag.Diagnostic, fingerprints []string, isOld func(fingerpri
 	if i >= 0 && slices.ContainsFunc(fingerprints, isOld) {
 		d.File = d.Places[i].File
 		d.Span = d.Places[i].Span
+		d.Message = d.Places[i].Message
 	}
 	return i >= 0
 }

@@ -13,6 +13,8 @@ type Result struct {
 	Suppressed []Suppressed
 	// Baselined are the findings of Diagnostics that the baseline accepts.
 	Baselined map[*diag.Diagnostic]bool
+	// Found are the findings of the main stage, also those that are silenced or withheld.
+	Found []*diag.Diagnostic
 	// Unchecked are the findings that say that a check is off, also those that are silenced or withheld.
 	Unchecked []*diag.Diagnostic
 	// Ran has the names of the rules that are chosen and enabled.

@@ -48,7 +48,7 @@ func Run(ctx context.Context, c *corpus.Corpus, rules []*Rule, o Options) (Resul
 	}
 	found := r.runStage(StageMain)
 	meansUnchecked := func(d *diag.Diagnostic) bool { return MeansUnchecked(c, rules, d) }
-	out := Result{Ran: r.reported, Unchecked: xslices.Filter(found, meansUnchecked)}
+	out := Result{Ran: r.reported, Found: slices.Clone(found), Unchecked: xslices.Filter(found, meansUnchecked)}
 	found = r.suppress(found, &out)
 	unusedComments := xslices.Filter(r.runStage(StageSuppressions), r.reports)
 	found = append(found, postponeFixes(unusedComments, found)...)

@@ -2,6 +2,7 @@ package corpus
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"sort"
 	"strings"
@@ -129,6 +130,16 @@ func (r *resolver) rowDomains(row *parse.Row) (named []*scope) {
 		}
 	}
 	return named
+}
+
+// HasLostDomain reports whether a document's folder lacks the principles that its header or the manifest expects.
+func (d *Document) HasLostDomain() bool {
+	c := d.corpus
+	first := config.PrinciplesOf(path.Dir(d.Path))
+	if d.Domain != nil || !c.inCollection(d.Path) || c.byPath[first] != nil || c.Manifest.Plans(first) {
+		return false
+	}
+	return c.Manifest.RowOf(first) != nil || (d.lacksBase() && DocumentPath(d.Header.Base.Path) == first)
 }
 
 // calledScope returns the context of the domain that a range of text names, or nil.

@@ -24,7 +24,7 @@ type Crossing struct {
 func (d *Document) Crossings() []Crossing {
 	c := d.corpus
 	from := c.FolderOf(d)
-	if from == "" && !d.isDatedGuide() {
+	if from == "" && d.Kind != KindGuide {
 		return nil
 	}
 	var out []Crossing
@@ -41,7 +41,7 @@ func (d *Document) Crossings() []Crossing {
 			x.Folder = c.domainFolderAround(x.OwnerPath)
 		case x.Owner.Domain != nil:
 			x.Folder = x.Owner.Domain.Path
-		case x.Owner.isDatedGuide() && d.Domain != nil:
+		case x.Owner.Kind == KindGuide && d.Domain != nil:
 			x.Folder = x.OwnerPath
 		}
 		if x.Folder != "" && x.Folder != from {
@@ -50,8 +50,6 @@ func (d *Document) Crossings() []Crossing {
 	}
 	return out
 }
-
-func (d *Document) isDatedGuide() bool { return d.Kind == KindGuide && d.Row.Dated() }
 
 // A Direction says whether a link between two domains goes to older or to later work.
 type Direction uint8

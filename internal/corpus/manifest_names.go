@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"cmp"
 	"net/url"
 	"path"
 	"slices"
@@ -8,6 +9,8 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/parse"
 )
 
@@ -29,14 +32,9 @@ func (m *Manifest) readNames(c *Corpus) {
 			m.Names = append(m.Names, c.namesInRow(row)...)
 		}
 	}
-	for _, item := range d.Items {
-		if item.Block == nil || item.Block.Generated {
-			continue
-		}
-		if r := c.nameStarting(item.Block); r != nil {
-			r.Span = item.Block.Span
-			r.IsSubject = true
-			m.Names = append(m.Names, r)
+	for _, b := range d.Blocks {
+		if b.Table == nil && !b.Generated {
+			m.Names = append(m.Names, c.namesInText(b)...)
 		}
 	}
 	slices.SortStableFunc(m.Names, func(a, b *ManifestRow) int { return a.Span.Start - b.Span.Start })
@@ -50,56 +48,38 @@ func (c *Corpus) isFile(name string) bool {
 	return exists && !folder
 }
 
-// namesInRow returns what a table row lists. Its subject is the Path cell, or else the first cell that is a name.
+// namesInRow returns what a table row lists. It is about its first name, and the Path cell comes first.
 func (c *Corpus) namesInRow(row *parse.Row) []*ManifestRow {
 	var names []*ManifestRow
-	cells := nameCells(row)
 	folder := ""
+	cells := row.Cells
+	if first := row.Cell("path"); first != nil {
+		cells = append([]*parse.Block{first}, xslices.Filter(cells, func(b *parse.Block) bool { return b != first })...)
+	}
 	for _, cell := range cells {
-		if listed := c.namesInFolder(cell, folder); listed != nil {
-			names = append(names, listed...)
-			continue
-		}
-		r := c.nameAt(cell, parse.Range{End: len(cell.Prose.Text)})
-		if r == nil {
-			if folder == "" {
-				folder = c.folderNamed(strings.TrimSpace(cell.Prose.Text))
+		listed := c.linkedNames(cell)
+		column := row.Table.Name(cell.Column)
+		if describes := column == "since" || column == "status" || (column == "title" && cell.Column > 0); !describes {
+			listed = append(listed, c.namesInFolder(cell, folder, listed != nil)...)
+			if listed == nil {
+				folder = cmp.Or(folder, c.folderNamed(strings.TrimSpace(cell.Prose.Text)))
+				if r := c.nameAt(cell, parse.Range{End: len(cell.Prose.Text)}); r != nil {
+					listed = append(listed, r)
+				}
 			}
-			continue
 		}
-		// In "| billing | domains/billing/fees.md |", the row is about the document.
-		narrows := len(names) == 1 && names[0].Form == ByDomain && r.Form == ByPath && path.Dir(r.Path) == folder
-		if narrows {
-			names[0].IsSubject = false
+		if len(names) == 0 && len(listed) > 0 {
+			listed[0].IsSubject = true
+			folder = path.Dir(listed[0].Path)
 		}
-		if len(names) == 0 || narrows {
-			r.IsSubject = true
-			folder = path.Dir(r.Path)
-		}
-		names = append(names, r)
+		names = append(names, listed...)
 	}
 	readColumns(row, names)
 	return names
 }
 
-// nameCells returns the cells of a row that may have names, starting with the Path cell.
-func nameCells(row *parse.Row) []*parse.Block {
-	var cells []*parse.Block
-	pathCell := row.Cell("path")
-	if pathCell != nil {
-		cells = append(cells, pathCell)
-	}
-	for i, cell := range row.Cells {
-		column := row.Table.Name(i)
-		describes := column == "since" || column == "status" || (column == "title" && i > 0)
-		if column != "path" && !describes {
-			cells = append(cells, cell)
-		}
-	}
-	return cells
-}
-
-// readColumns gives the names in a table row the values of its optional columns.
+// readColumns gives the names in a table row the values of its optional columns. In a domain's row, they apply only to
+// that domain's documents.
 func readColumns(row *parse.Row, names []*ManifestRow) {
 	column := func(name string) (*parse.Block, string) {
 		if cell := row.Cell(name); cell != nil {
@@ -124,6 +104,10 @@ func readColumns(row *parse.Row, names []*ManifestRow) {
 	}
 	for _, r := range names {
 		r.Span = row.Span
+		domain := config.DomainOf(names[0].Path)
+		if domain != "" && r.Block != names[0].Block && !filetree.InFolder(r.Path, domain) {
+			continue
+		}
 		if r.IsSubject && titleCell != r.Block {
 			r.TitleCell = titleCell
 			r.Title = title
@@ -140,17 +124,8 @@ func readColumns(row *parse.Row, names []*ManifestRow) {
 
 // nameAt returns the document that a range of a block names, or nil. A path doesn't have to exist.
 func (c *Corpus) nameAt(b *parse.Block, at parse.Range) *ManifestRow {
-	r := &ManifestRow{Block: b, Name: at, Link: linkAround(b, at)}
+	r := &ManifestRow{Block: b, Name: at}
 	text := strings.TrimSpace(r.NameText())
-	if target := c.linkedPath(r.Link); target != "" {
-		r.Path = c.documentAt(target)
-		if r.Path == "" && source.IsMarkdown(target) {
-			r.Path = target
-		}
-		if r.Path != "" {
-			return r
-		}
-	}
 	r.Path = c.documentAt(text)
 	if r.Path != "" && strings.ContainsAny(text, "/.") {
 		return r
@@ -184,19 +159,8 @@ func (c *Corpus) principlesNamed(name string) *Document {
 	return nil
 }
 
-// linkAround returns the link whose text is a range of a block, or nil.
-func linkAround(b *parse.Block, at parse.Range) *parse.Link {
-	if text, ok := b.Prose.InLink(at.Start); ok && text.End >= at.End {
-		return text.Link
-	}
-	return nil
-}
-
 // linkedPath returns the path from the root that a link of the manifest points to, or "".
 func (c *Corpus) linkedPath(l *parse.Link) string {
-	if l == nil {
-		return ""
-	}
 	u, err := url.Parse(l.Destination)
 	switch {
 	case err != nil || u.Scheme != "" || u.Host != "" || u.Path == "":
@@ -245,8 +209,8 @@ func (c *Corpus) folderNamed(text string) string {
 }
 
 // namesInFolder reads a cell such as "queues, streams". It returns nil unless each name is one word, and at least
-// one of them is a document of the folder. A name may also be a whole path.
-func (c *Corpus) namesInFolder(cell *parse.Block, folder string) []*ManifestRow {
+// one of them is a document of the folder. A name may also be a whole path. If hasLinks is set, it skips the links.
+func (c *Corpus) namesInFolder(cell *parse.Block, folder string, hasLinks bool) []*ManifestRow {
 	if folder == "" {
 		return nil
 	}
@@ -258,13 +222,13 @@ func (c *Corpus) namesInFolder(cell *parse.Block, folder string) []*ManifestRow 
 		at := parse.Range{Start: start + strings.Index(part, word)}
 		at.End = at.Start + len(word)
 		start += len(part) + len(",")
-		if word == "" {
+		if _, inLink := cell.Prose.InLink(at.Start); word == "" || (hasLinks && inLink) {
 			continue
 		}
 		if strings.Contains(word, " ") {
 			return nil
 		}
-		r := &ManifestRow{Block: cell, Name: at, Form: ByFileName, Link: linkAround(cell, at)}
+		r := &ManifestRow{Block: cell, Name: at, Form: ByFileName}
 		r.Path = DocumentPath(path.Join(folder, word))
 		if c.isFile(r.Path) {
 			hasDocument = true
@@ -306,4 +270,39 @@ func (c *Corpus) nameStarting(b *parse.Block) (found *ManifestRow) {
 		end += len(" ")
 	}
 	return found
+}
+
+// namesInText returns what a list item, a paragraph, or a heading lists. An item is about its first name.
+func (c *Corpus) namesInText(b *parse.Block) []*ManifestRow {
+	names := c.linkedNames(b)
+	if b.Item != nil && b.Item.Block == b {
+		if len(names) == 0 || names[0].Name.Start > 0 {
+			if start := c.nameStarting(b); start != nil {
+				names = slices.Insert(names, 0, start)
+			}
+		}
+		if len(names) > 0 {
+			names[0].IsSubject = names[0].Name.Start == 0
+		}
+	}
+	for _, r := range names {
+		r.Span = b.Span
+	}
+	return names
+}
+
+// linkedNames returns the documents that the links of a block point to.
+func (c *Corpus) linkedNames(b *parse.Block) (names []*ManifestRow) {
+	for _, text := range b.Prose.Links() {
+		target := c.linkedPath(text.Link)
+		name := c.documentAt(target)
+		if name == "" && source.IsMarkdown(target) && !leavesRoot(target) {
+			name = target
+		}
+		if name != "" {
+			at := parse.Range{Start: text.Start, End: text.End}
+			names = append(names, &ManifestRow{Block: b, Name: at, Link: text.Link, Path: name})
+		}
+	}
+	return names
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus/filetree"
 	"atelier/internal/parse"
@@ -26,6 +27,7 @@ type MatrixTable struct {
 
 // A CoverageRow says which core principles the principles of a domain derive from.
 type CoverageRow struct {
+	Span   source.Span
 	Domain *Domain
 	Marks  []Mark
 }
@@ -187,6 +189,7 @@ func (d *Document) coreColumns(t *parse.Table) (columns []coreColumn) {
 
 // readCoverage reads a row with one domain before its marks. It fails if a cell isn't a mark.
 func (d *Document) readCoverage(row *parse.Row, columns []coreColumn) (out CoverageRow, ok bool) {
+	out.Span = row.Span
 	if len(columns) == 0 || d.namesIn(row.Cells[:columns[0].index])&namesPrinciple != 0 {
 		return out, false
 	}

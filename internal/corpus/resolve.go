@@ -12,8 +12,8 @@ import (
 	"atelier/internal/parse"
 )
 
-// nameDomains learns the domains that exist only in path references or in the
-// manifest, so that "edge/iot.md" in prose is recognized before edge is written.
+// nameDomains learns the domains that exist only in paths, so that "edge/iot.md" in prose is recognized before edge is
+// written. Only the manifest, the roadmap, and the documents in collections count, because other pages have examples.
 func (c *Corpus) nameDomains() {
 	roots := xslices.Map(c.Config.Collections, filetree.CollectionRoot)
 	collections := xslices.Filter(roots, func(root string) bool { return root != "." })
@@ -31,6 +31,9 @@ func (c *Corpus) nameDomains() {
 		}
 	}
 	for _, d := range c.Documents {
+		if d.Kind != KindManifest && d.Kind != KindRoadmap && !c.inCollection(d.Path) {
+			continue
+		}
 		for _, m := range d.Mentions {
 			if m.Kind == parse.PathMention && !m.Block.Generated {
 				learn(m.Path)
@@ -341,7 +344,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 		ref.Anchor = core.Anchor()
 		return ref
 	}
-	cited := (r.d.Kind != KindPage || r.usesContext) && citedInProse(m, nil)
+	cited := (r.d.Kind != KindPage || r.d.CitesPrinciples()) && citedInProse(m, nil)
 	if !cited && !r.strict(m, r.c.Core.titles) {
 		return nil
 	}

@@ -44,8 +44,7 @@ func (r *resolver) destination(l *parse.Link) *Reference {
 		return ref
 	}
 	name := pathOf(destination)
-	_, fragment, _ := strings.Cut(destination, "#")
-	fragment, _, _ = strings.Cut(fragment, ":~:") // the browser searches for the text after it
+	fragment := fragmentOf(destination)
 	if name == "" {
 		ref.Status = Resolved
 		ref.Target = r.d
@@ -119,10 +118,15 @@ var (
 		`^/(?:-/)?(?:blob|tree|raw|blame|edit|src)/(?:refs/heads/|refs/tags/|branch/|tag/|commit/)?([^/]+)/(.+)`)
 )
 
-// repositoryFile returns the path in the tree and the revision that a URL of the configured repository names.
-// Both are "" for other URLs.
+// repositoryFile is [Corpus.FileAt] for the configured repository.
 func (c *Corpus) repositoryFile(address string) (name, revision string) {
-	repository := strings.TrimSuffix(strings.TrimSuffix(c.Config.Site.Repository, "/"), ".git")
+	return c.FileAt(c.Config.Site.Repository, address)
+}
+
+// FileAt returns the path in the tree and the revision that a URL names, if the corpus is in a repository with a web
+// URL. Both are "" for other URLs.
+func (c *Corpus) FileAt(repository, address string) (name, revision string) {
+	repository = strings.TrimSuffix(strings.TrimSuffix(repository, "/"), ".git")
 	if repository == "" {
 		return "", ""
 	}
@@ -143,7 +147,7 @@ func (c *Corpus) repositoryFile(address string) (name, revision string) {
 	return path.Clean(name), parts[1]
 }
 
-// webLink resolves an absolute URL. If it points into this repository, the file must exist.
+// webLink resolves an absolute URL. If it points into this repository, the file and the anchor must exist.
 func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 	ref.Status = External
 	if localScheme(l.Destination) {
@@ -156,11 +160,16 @@ func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 		return
 	}
 	r.findTarget(ref, name)
-	if ref.Status != Dangling || ref.Problem != NoTarget {
-		*ref = Reference{Status: External}
-		return
+	if fragment := fragmentOf(l.Destination); ref.Status == Resolved && fragment != "" {
+		r.linkAnchor(ref, "/"+r.c.Config.Site.Folder+name, fragment)
 	}
-	r.dangling = append(r.dangling, ref)
+	switch ref.Problem {
+	case NoTarget:
+		r.dangling = append(r.dangling, ref)
+	case NoAnchor, WrongCaseAnchor, WrongCasePath:
+	default:
+		*ref = Reference{Status: External}
+	}
 }
 
 // isControl reports whether a "#…" link needs no anchor, because it only runs a script.
@@ -173,6 +182,13 @@ func pathOf(destination string) string {
 	name, _, _ := strings.Cut(destination, "#")
 	name, _, _ = strings.Cut(name, "?")
 	return decoded(name)
+}
+
+// fragmentOf returns the part of a destination after "#", or "".
+func fragmentOf(destination string) string {
+	_, fragment, _ := strings.Cut(destination, "#")
+	fragment, _, _ = strings.Cut(fragment, ":~:") // the browser searches for the text after it
+	return fragment
 }
 
 // decoded resolves percent-encoding. Text with an invalid escape stays unchanged.

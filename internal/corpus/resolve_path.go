@@ -290,10 +290,22 @@ func (r *resolver) bare(m *parse.Mention) *Reference {
 	if name == "" && ref.CrossLink && m.Block.Kind == parse.HeadingBlock {
 		name = path.Join(path.Dir(r.d.Domain.Path), m.Path) // the domain may have been renamed
 	}
+	if name != "" {
+		r.lookUp(ref, name)
+	}
+	if isUnknown := name == "" || ref.Problem == NoTarget; isUnknown && !ref.CrossLink {
+		if meant := r.nearMiss(m, name); meant != "" {
+			ref.Status = Dangling
+			ref.Problem = NoTarget
+			ref.Path = DocumentPath(cmp.Or(name, m.Path))
+			ref.Correction = meant
+			ref.mustExist = true
+			return ref
+		}
+	}
 	if name == "" {
 		return nil
 	}
-	r.lookUp(ref, name)
 	// If a domain isn't written yet, the full paths that name it already have findings.
 	first, _, _ := strings.Cut(m.Path, "/")
 	isCheckedCrossLink := ref.CrossLink && r.c.named[first] == ""
@@ -309,6 +321,31 @@ func (r *resolver) bare(m *parse.Mention) *Reference {
 		r.qualify(ref, m)
 	}
 	return ref
+}
+
+// nearMiss returns the path of the document that a short path is one typo away from, or "". expanded is the result of
+// [resolver.expand]. For example, "messaging/queus" and "mesaging/queues" are near misses, but "data/control" isn't.
+func (r *resolver) nearMiss(m *parse.Mention, expanded string) string {
+	folder, name := path.Split(source.TrimMarkdownExt(m.Path))
+	if _, inLink := m.Block.Prose.InLink(m.Start); inLink || folder == "" || name == "" || !r.d.CitesPrinciples() {
+		return ""
+	}
+	index := r.c.paths()
+	for _, candidates := range [][]string{index.byFolder[path.Dir(expanded)+"/"], index.byName[name+".md"]} {
+		for _, candidate := range candidates {
+			if r.budget == 0 {
+				return ""
+			}
+			full := source.TrimMarkdownExt(candidate)
+			_, short, _ := strings.Cut(full, "/")
+			isNear := r.budget.distance(short, folder+name, 1) == 1 || r.budget.distance(full, folder+name, 1) == 1
+			// Another first letter makes another word, as in "api/test" and "api/rest".
+			if isNear && path.Base(full)[0] == name[0] && r.c.inCollection(candidate) && !r.fileExists("/"+m.Path) {
+				return candidate
+			}
+		}
+	}
+	return ""
 }
 
 // documentPathForm matches a path that ends in .md, and its first folder. Each part must start like a name,
@@ -366,10 +403,9 @@ func (r *resolver) barePattern(m *parse.Mention) *Reference {
 	if domain == nil {
 		return ref
 	}
-	found := r.pattern(ref, domain.Documents, m.Number)
-	if found {
+	ref.Domain = domain
+	if found := r.pattern(ref, domain.Documents, m.Number); found {
 		ref.Status = Resolved
-		ref.Domain = domain
 	}
 	return ref
 }

@@ -52,6 +52,8 @@ type Document struct {
 	RawHTML           []*RawHTML
 	HTMLTexts         []HTMLText
 	html              map[int][]HTMLPiece // by the location of their nodes
+	// UnclosedHTML has the first line of each block, such as <pre>, that lacks its end and swallows the text after it.
+	UnclosedHTML []source.Span
 	// Accidental lists unintended lists and headings.
 	Accidental []AccidentalList
 	// UnclosedComments are unclosed comments. TextAfterComments is the text on the same line after a
@@ -69,9 +71,9 @@ type Document struct {
 	unspaced []*Definition
 }
 
-// HidesText reports whether an unclosed code block or comment hides part of the document.
+// HidesText reports whether an unclosed code block, comment, or block of HTML hides part of the document.
 func (d *Document) HidesText() bool {
-	return len(d.UnclosedComments) > 0 || slices.ContainsFunc(d.Fences, (*Fence).IsUnclosed)
+	return len(d.UnclosedComments)+len(d.UnclosedHTML) > 0 || slices.ContainsFunc(d.Fences, (*Fence).IsUnclosed)
 }
 
 // DiagramLanguage is the language of a code block that describes a diagram.

@@ -18,6 +18,8 @@ type MalformedLink struct {
 	InHTML bool
 	// Footnote is set for a footnote label.
 	Footnote bool
+	// Unclosed means that no parenthesis follows the destination.
+	Unclosed bool
 	// Destination doesn't include the title.
 	Destination string
 	// Gap is the space in "[text] (a.md)", and Swapped locates the delimiters in "(text)[a.md]". If
@@ -349,15 +351,20 @@ func isIndex(text string) bool {
 	return quoted || utf8.RuneCountInString(text) == 1 || strings.Trim(text, "0123456789") == ""
 }
 
-// destination reads the second half of "[text](my file.md)".
+// unclosedDestination matches a path, an anchor, or a URL that ends before a parenthesis closes it.
+var unclosedDestination = regexp.MustCompile(`^([^\s()\[\]]*(?:[/#]|\.\pL)[^\s()\[\]]*[\pL\pN/])[.,;:!?]*(?:\s|$)`)
+
+// destination reads the second half of "[text](my file.md)" or "[text](file.md".
 func (s *malformedLinkScanner) destination(closing int) {
 	end, _ := s.closing(closing+2, '(', ')')
-	if end < 0 {
-		return
-	}
-	written := s.text[closing+2 : end]
+	written := s.text[closing+2 : max(closing+2, end)]
 	destination := strings.TrimSpace(withoutTitle(written))
 	if !spacedFile(destination) && !spacedURL(destination) {
+		if at := unclosedDestination.FindStringSubmatchIndex(s.text[closing+2:]); at != nil {
+			s.at = closing + 2 + at[3]
+			span := s.prose.Span(closing+2, s.at)
+			s.found = append(s.found, MalformedLink{Destination: s.text[closing+2 : s.at], Span: span, Unclosed: true})
+		}
 		return
 	}
 	s.at = end + 1

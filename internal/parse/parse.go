@@ -227,6 +227,13 @@ func (c *collector) node(n ast.Node, ctx context) {
 		})
 	case *ast.HTMLBlock:
 		c.htmlBlock(n)
+		// A blank line ends only the types 6 and 7. Type 2 is a comment.
+		needsEnd := n.HTMLBlockType < ast.HTMLBlockType6 && n.HTMLBlockType != ast.HTMLBlockType2
+		if needsEnd && !n.HasClosure() && n.Lines().Len() > 1 {
+			start := n.Lines().At(0).Start
+			end := c.doc.File.LineSpan(c.doc.File.Line(start)).End
+			c.doc.UnclosedHTML = append(c.doc.UnclosedHTML, source.Span{Start: start, End: end})
+		}
 	case *ast.LinkReferenceDefinition, *ast.ThematicBreak:
 	default:
 		c.children(n, ctx)

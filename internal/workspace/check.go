@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
@@ -128,6 +129,9 @@ func (s *Snapshot) newChecker(ctx context.Context, o CheckOptions) (c *checker, 
 	if err != nil {
 		return nil, err
 	}
+	if o.NoBaseline {
+		base.Baseline = nil
+	}
 	c.options, err = changes.Since(ctx, base, allRules(), c.options)
 	return c, err
 }
@@ -153,6 +157,7 @@ func (c *checker) run(ctx context.Context, s *Snapshot) (check.Result, error) {
 func (c *checker) findings(s *Snapshot, result check.Result) *report.Findings {
 	findings := report.New(s.corpus, allRules(), result)
 	findings.Within = c.within
+	findings.Origin = sync.OnceValue(func() string { return string(s.workspace.Origin(context.Background())) })
 	return findings
 }
 

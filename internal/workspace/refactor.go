@@ -118,18 +118,15 @@ func (s *Snapshot) groupFindings(
 	result, err := s.runRules(ctx, check.Options{IncludeFollowUps: true})
 	groups := map[findingGroup][]check.BaselineEntry{}
 	deleted := map[string]bool{}
-	for i, d := range result.Diagnostics {
-		if plan.Deletes(d) {
-			deleted[result.Fingerprints[i]] = true
-			continue
+	for i, entries := range check.BaselineEntries(s.corpus, result.Diagnostics) {
+		for _, e := range entries {
+			if plan.Deletes(result.Diagnostics[i]) {
+				deleted[e.Fingerprint] = true
+				continue
+			}
+			group := findingGroup{e.Rule, cmp.Or(plan.Moves[e.Path], e.Path)}
+			groups[group] = append(groups[group], e)
 		}
-		group := findingGroup{d.Rule, cmp.Or(plan.Moves[d.File.Path], d.File.Path)}
-		groups[group] = append(groups[group], check.BaselineEntry{
-			Rule:        d.Rule,
-			Path:        d.File.Path,
-			Fingerprint: result.Fingerprints[i],
-			Message:     d.Message,
-		})
 	}
 	return groups, deleted, err
 }

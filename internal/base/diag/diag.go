@@ -90,6 +90,8 @@ type Place struct {
 	File *source.File
 	Span source.Span
 	Name string
+	// Message describes only this mistake.
+	Message string
 }
 
 // A Fix is a set of edits that removes a diagnostic.
@@ -141,8 +143,8 @@ func (d *Diagnostic) With(related ...Related) *Diagnostic {
 }
 
 // Covers adds to Places.
-func (d *Diagnostic) Covers(file *source.File, span source.Span, name string) *Diagnostic {
-	d.Places = append(d.Places, Place{file, span, name})
+func (d *Diagnostic) Covers(file *source.File, span source.Span, name, message string) *Diagnostic {
+	d.Places = append(d.Places, Place{file, span, name, message})
 	return d
 }
 

@@ -27,6 +27,8 @@ type Findings struct {
 	SuppressedFingerprints []string
 	// Within selects the paths to report on. If it is nil, all paths are selected.
 	Within func(path string) bool
+	// Origin returns the web URL of git's remote "origin", or "". It may be nil.
+	Origin func() string
 }
 
 // documents returns the selected documents.

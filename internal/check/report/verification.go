@@ -4,11 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
+	"strings"
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/filetree"
@@ -34,15 +38,19 @@ func (v Verification) Lines() []string {
 // Verify returns the verification of the selected paths.
 func Verify(f *Findings) Verification {
 	v := &verifier{Findings: f, ignored: map[string]bool{}}
+	v.findFailures()
 	var counts []string
 	if f.Corpus.HasDomains() {
 		counts = slices.Concat(v.traces(), v.matrix(), v.links())
 		v.numbersWithoutDomain()
+		v.unlinkedNumbers()
+		v.lostDomains()
 		if hidden := f.Corpus.HiddenRoadmaps(); len(hidden) > 0 {
 			v.add("the roadmap "+someOf(hidden)+", because it is in a hidden folder",
 				"name it in the setting “roadmap”, and its phase file in “phase”")
 		}
 	}
+	v.ownURLs()
 	v.uncheckedParts()
 	if skipped := SkippedSyntax(f.Corpus); skipped != "" {
 		v.add(skipped, "check them with that generator; to hide this line, list the files in the setting “exclude”")
@@ -60,6 +68,8 @@ type verifier struct {
 	out Verification
 	// ignored has the rules that would have added to a count without the setting "ignores".
 	ignored map[string]bool
+	// failed has the sorted offsets that the findings about traces and directions point to.
+	failed map[*source.File][]int
 	// lacksSince means that a line already asks for a Since.
 	lacksSince bool
 }
@@ -69,6 +79,36 @@ func (v *verifier) add(what, cure string) {
 }
 
 func (v *verifier) selects(path string) bool { return v.Within == nil || v.Within(path) }
+
+func (v *verifier) findFailures() {
+	v.failed = map[*source.File][]int{}
+	for _, d := range v.Found {
+		if d.Severity == diag.Error && (strings.HasPrefix(d.Rule, "trace/") || d.Rule == "link/back-link") {
+			v.failed[d.File] = append(v.failed[d.File], d.Span.Start)
+			for _, place := range d.Places {
+				v.failed[place.File] = append(v.failed[place.File], place.Span.Start)
+			}
+		}
+	}
+	for _, offsets := range v.failed {
+		slices.Sort(offsets)
+	}
+}
+
+// fails reports whether a trace or the direction of a link has an error within a span.
+func (v *verifier) fails(d *corpus.Document, span source.Span) bool {
+	offsets := v.failed[d.File]
+	i, _ := slices.BinarySearch(offsets, span.Start)
+	return i < len(offsets) && offsets[i] < span.End
+}
+
+// passes reports whether a principle has a trace to core principles that exist, and whether its rows agree.
+func (v *verifier) passes(p *corpus.Principle) bool {
+	isUndefined := func(number int) bool { return v.Corpus.Core != nil && v.Corpus.CoreByNumber(number) == nil }
+	rowFails := func(row *corpus.Trace) bool { return row != nil && v.fails(row.Document, row.Span) }
+	return len(p.CoreNumbers()) > 0 && !slices.ContainsFunc(slices.Concat(p.CoreNumbers(), p.InProse), isUndefined) &&
+		!rowFails(p.Trace) && !slices.ContainsFunc(p.MatrixRows, rowFails)
+}
 
 // reads reports whether a rule reports its findings in a document.
 func (v *verifier) reads(rule string, d *corpus.Document) bool {
@@ -85,7 +125,7 @@ func (v *verifier) traces() []string {
 	domains := map[*corpus.Domain]bool{}
 	for _, d := range v.Corpus.Domains {
 		for _, p := range d.Principles {
-			if v.reads("trace/missing", d.First) && len(p.CoreNumbers()) > 0 {
+			if v.reads("trace/missing", d.First) && v.passes(p) {
 				traces++
 				domains[d] = true
 			}
@@ -105,7 +145,7 @@ func (v *verifier) matrix() (counts []string) {
 	traces := 0
 	for _, d := range v.Corpus.Domains {
 		for _, p := range d.Principles {
-			if len(p.MatrixRows) > 0 && v.reads("trace/matrix-mismatch", v.Corpus.Matrix) {
+			if len(p.MatrixRows) > 0 && v.reads("trace/matrix-mismatch", v.Corpus.Matrix) && v.passes(p) {
 				traces += len(p.MatrixRows)
 			}
 		}
@@ -114,7 +154,8 @@ func (v *verifier) matrix() (counts []string) {
 	unread := map[string][]*corpus.MatrixTable{}
 	for _, t := range v.Corpus.MatrixTables() {
 		if len(t.Coverage) > 0 && v.reads("trace/coverage-claim", t.Document) {
-			coverage += len(t.Coverage)
+			passes := func(row corpus.CoverageRow) bool { return !v.fails(t.Document, row.Span) }
+			coverage += len(xslices.Filter(t.Coverage, passes))
 		}
 		if len(t.Unread) > 0 && v.selects(t.Document.Path) {
 			unread[t.Document.Path] = append(unread[t.Document.Path], t)
@@ -143,7 +184,7 @@ func (v *verifier) unreadTables(tables []*corpus.MatrixTable) {
 	d := tables[0].Document
 	what := fmt.Sprintf("%s in %s, from line %d",
 		plaintext.Count(len(tables), "table"), d.Path, d.File.Line(tables[0].Unread[0].Span.Start))
-	cure := "keep only rows of traced domains with ✓ below each of C1, C2, …, or let atelier matrix generate it"
+	cure := "keep only rows of traced domains with ✓ below each of C1, C2, …; or delete it, and run atelier matrix"
 	if slices.ContainsFunc(tables, func(t *corpus.MatrixTable) bool { return t.HasUnreadTraces }) {
 		cure = "write rows such as “| P1 Title | C1 | Why |” below the name of their domain"
 	}
@@ -160,16 +201,20 @@ func (v *verifier) links() []string {
 	verified := 0
 	var undated []string // one end of each link without a direction
 	for _, d := range v.Corpus.Documents {
+		isMutual := map[string]bool{} // by folder; the finding has only the first link to each
 		for _, x := range d.Crossings() {
+			isOpen := c.DirectionOf(d, x.OwnerPath) == corpus.Unordered &&
+				c.Manifest.Acknowledges(d.Path, x.OwnerPath) == nil
+			isMutual[x.Folder] = isMutual[x.Folder] || (isOpen && v.fails(d, x.Span))
 			switch {
-			case !v.reads("link/back-link", d):
-			case c.DirectionOf(d, x.OwnerPath) != corpus.Unordered, c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil:
+			case !v.reads("link/back-link", d), x.Status == corpus.Dangling, c.IsBackLink(d, x.OwnerPath):
+			case !isOpen:
 				verified++
 			case !hasMilestones || !d.AgeRow().Dated():
 				undated = append(undated, d.Path)
 			case !c.AgeRowAt(x.OwnerPath).Dated():
 				undated = append(undated, x.OwnerPath)
-			default:
+			case !isMutual[x.Folder]:
 				verified++
 			}
 		}
@@ -195,7 +240,60 @@ func (v *verifier) numbersWithoutDomain() {
 	}
 	if len(paths) > 0 {
 		v.add(plaintext.Count(len(paths), "citation")+" without a domain in "+someOf(paths),
-			"see atelier check --select principle/missing-domain")
+			"write its domain before each one; atelier check --infos --select principle/missing-domain lists them")
+	}
+}
+
+// unlinkedNumbers counts the numbers that atelier can't compare with anything.
+func (v *verifier) unlinkedNumbers() {
+	count := 0
+	first := ""
+	for _, d := range v.documents() {
+		for _, n := range d.UnlinkedNumbers() {
+			if !n.Compared {
+				count++
+				first = cmp.Or(first, fmt.Sprintf("%s at %s:%d", n.Text, d.Path, d.File.Line(n.Span.Start)))
+			}
+		}
+	}
+	if count > 0 {
+		v.add(plaintext.Count(count, "number")+" without a known domain or phase, such as "+first,
+			"name a written domain before a principle, add a roadmap for a phase, or list the phrase in “notCitations”")
+	}
+}
+
+// lostDomains names the folders that have lost their principles, but not their other documents.
+func (v *verifier) lostDomains() {
+	var folders []string
+	for _, d := range v.documents() {
+		if d.HasLostDomain() {
+			folders = append(folders, path.Dir(d.Path))
+		}
+	}
+	if len(folders) > 0 {
+		v.add("the citations in "+someOf(folders)+", because "+config.PrinciplesFile+" is missing", "restore that file")
+	}
+}
+
+// ownURLs counts the URLs of the repository's own files. Findings must not depend on git's remotes, because each clone
+// has its own, so only the setting turns such a URL into a reference.
+func (v *verifier) ownURLs() {
+	if v.Corpus.Config.Site.Repository != "" || v.Origin == nil {
+		return
+	}
+	var paths []string
+	for _, d := range v.documents() {
+		for _, l := range slices.Concat(d.Links, d.HTMLLinks, d.BareLinks) {
+			if !l.Generated && strings.Contains(l.Destination, "//") {
+				if name, _ := v.Corpus.FileAt(v.Origin(), l.Destination); name != "" {
+					paths = append(paths, d.Path)
+				}
+			}
+		}
+	}
+	if len(paths) > 0 {
+		v.add(plaintext.Count(len(paths), "URL")+" of this repository in "+someOf(paths),
+			"set site.repository to "+v.Origin())
 	}
 }
 

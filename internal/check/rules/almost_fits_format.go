@@ -53,6 +53,12 @@ func listedButSkipped(p *check.Pass, m *corpus.Manifest) {
 // formatUnreadText reports headings, tables, and list items that look like part of the format,
 // but that no rule would check.
 func formatUnreadText(p *check.Pass, d *corpus.Document) {
+	for _, start := range d.UnclosedHTML {
+		if p.Corpus.IsStrict(d.Path) {
+			p.Report(diag.At(d.File, start, "").Help("add its closing tag, or put it in backticks").
+				Say("%s starts HTML that never ends, so the text after it isn't read", InQuotes(d.File.Slice(start))))
+		}
+	}
 	fromSchema(p, d)
 	if hasRules(d) || d.Kind == corpus.KindCore {
 		unreadDefinitions(p, d)

@@ -92,11 +92,11 @@ func mutualLinks(p *check.Pass) {
 			isSettled := c.DirectionOf(d, x.OwnerPath) != corpus.Unordered ||
 				c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil
 			hasOwnFinding := lacksSince(c, d) || lacksSince(c, x.Owner)
-			if isSettled || hasOwnFinding || seen[x.OwnerPath] || d.Kind == corpus.KindGuide {
+			if isSettled || hasOwnFinding || seen[x.OwnerPath] || (d.Kind == corpus.KindGuide && !d.Row.Dated()) {
 				continue
 			}
 			seen[x.OwnerPath] = true
-			pair := domainPair{c.FolderOf(d), x.Folder}
+			pair := domainPair{cmp.Or(c.FolderOf(d), d.Path), x.Folder}
 			if links[pair] == nil {
 				pairs = append(pairs, pair)
 			}
@@ -115,7 +115,7 @@ func mutualLinks(p *check.Pass) {
 		for _, x := range slices.Concat(there, back) {
 			sameDocument := len(found.Places) > 0 && found.Places[len(found.Places)-1].File == x.From.File
 			if !sameDocument {
-				found.Covers(x.From.File, x.Span, "the links to "+x.Folder)
+				found.Covers(x.From.File, x.Span, "the links to "+x.Folder, found.Message)
 			}
 		}
 		helpAcknowledge(c, found, "remove the links in one direction", there...)

@@ -45,6 +45,9 @@ func malformedLink(d *corpus.Document, l corpus.MalformedLink) *diag.Diagnostic 
 	case l.InHTML:
 		return found.Say("the link to “%s” is in a block of HTML, so readers see the brackets", l.Destination).
 			Help("add a blank line between the tag and the link")
+	case l.Unclosed:
+		return found.Say("no parenthesis closes the link to “%s”, so readers see the brackets", l.Destination).
+			Help("add “)” after the destination")
 	case l.Gap.Len() > 0:
 		found.Span = l.Gap
 		return found.Say("the space before “(%s)” breaks the link, so readers see the brackets", l.Destination).

@@ -46,7 +46,7 @@ func manifestUnlistedDocument(p *check.Pass) {
 			found.Hint += "; a code block doesn't count, so use a table or a list"
 		}
 		for _, d := range missing {
-			found.Covers(d.File, TitleSpan(d), path.Base(d.Path))
+			found.Covers(d.File, TitleSpan(d), path.Base(d.Path), m.Document.Path+" doesn't list "+d.Path)
 		}
 		if edit, ok := rows.insert(missing); ok {
 			found.Fix = &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}, AddsLines: true}

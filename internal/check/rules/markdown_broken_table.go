@@ -76,11 +76,11 @@ func (r *tableReader) read(t *parse.Table) {
 	}
 	for _, row := range t.Rows {
 		if row.Overflow.Len() > 0 || row.Missing > 0 {
-			f.Covers(r.file, row.Text, r.file.Slice(row.Text))
+			f.Covers(r.file, row.Text, r.file.Slice(row.Text), "this row doesn't have as many cells as the header")
 		}
 	}
 	if t.Stray.Len() > 0 {
-		f.Covers(r.file, t.Stray, r.file.Slice(t.Stray))
+		f.Covers(r.file, t.Stray, r.file.Slice(t.Stray), "this line becomes a row of the table above it")
 	}
 	r.report(f, max(t.Span.End, f.Span.End))
 }

@@ -20,7 +20,7 @@ func markdownMissingTitle(p *check.Pass, d *corpus.Document) {
 	case len(all) > 1 && p.Corpus.IsStrict(d.Path): // other sites allow several titles
 		found := diag.At(d.File, all[1].Span, all[1].Text)
 		for _, title := range all[1:] {
-			found.Covers(d.File, title.Span, title.Text)
+			found.Covers(d.File, title.Span, title.Text, "the document has another title, "+InQuotes(title.Text))
 		}
 		p.Report(found.Say("the document has a second title, %s", InQuotes(all[1].Text)).
 			Help("start the heading with “##”").

@@ -3,6 +3,7 @@ package rules
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/check"
@@ -57,6 +58,44 @@ func mayBeTraced(p *check.Pass, principle *corpus.Principle) bool {
 		}
 		return named
 	})[principle]
+}
+
+func handWrittenCoverage(p *check.Pass) {
+	wrongTicks(p)
+	missingCoverageRows(p)
+}
+
+// missingCoverageRows reports the domains that a file's hand-written coverage lacks, if it has others of their
+// collection. The rows may be in several tables. A row that atelier can't read counts too.
+func missingCoverageRows(p *check.Pass) {
+	type row struct {
+		document *corpus.Document
+		domain   *corpus.Domain
+	}
+	has := map[row]bool{}
+	for _, t := range matrixTables(p) {
+		for _, r := range t.Coverage {
+			has[row{t.Document, r.Domain}] = true
+		}
+		for _, r := range t.Unread {
+			for _, cell := range r.Cells {
+				for name := range strings.SplitSeq(cell.Prose.Text, ", ") {
+					has[row{t.Document, p.Corpus.DomainCalled(name)}] = true
+				}
+			}
+		}
+	}
+	for _, t := range matrixTables(p) {
+		for _, d := range p.Corpus.Domains {
+			if len(t.Coverage) > 0 && t.Coverage[0].Domain.Collection == d.Collection && !has[row{t.Document, d}] {
+				has[row{t.Document, d}] = true // one finding per file
+				found := diag.At(t.Document.File, t.Head, d.Name).Say("the coverage table has no row for %s", d.Name).
+					Help("add the row, or delete the table and run atelier matrix")
+				found.Severity = diag.Warning
+				p.Report(found)
+			}
+		}
+	}
 }
 
 // wrongTicks compares the marks in the hand-written coverage tables with the traces.

@@ -28,7 +28,8 @@ func principleOutOfSequence(p *check.Pass, b *definitionSet) {
 				repeated[def.Number] = duplicate
 				p.Report(duplicate)
 			}
-			cmp.Or(repeated[def.Number], duplicate).Covers(b.file, def.NumberSpan, "another "+def.ID)
+			found := cmp.Or(repeated[def.Number], duplicate)
+			found.Covers(b.file, def.NumberSpan, "another "+def.ID, "there is another "+def.ID)
 			continue
 		}
 		byNumber[def.Number] = def
@@ -124,7 +125,7 @@ func (b *definitionSet) firstGap(c *corpus.Corpus, byNumber map[int]*parse.Defin
 	}
 	for n := missing; n < highest.Number && len(d.Places) < maxGaps; n++ {
 		if byNumber[n] == nil && b.retired(c, n) == nil {
-			d.Covers(b.file, d.Span, "no "+b.id(n))
+			d.Covers(b.file, d.Span, "no "+b.id(n), "there is a "+def.ID+", but no "+b.id(n))
 		}
 	}
 	return b.suggestTraced(d, def)

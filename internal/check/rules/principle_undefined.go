@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 func referenceUndefined(p *check.Pass, d *corpus.Document) {
 	principleUndefined(p, d)
 	coreUndefined(p, d)
+	patternUndefined(p, d)
 	antiPatternUndefined(p, d)
 	registerUndefinedID(p, d)
 }
@@ -28,8 +30,8 @@ func citesUndefined(ref *corpus.Reference, kind corpus.ReferenceKind) bool {
 	return ref.Kind == kind && isUndefined && isNumber && !ref.Generated
 }
 
-// undefined returns the finding for such a citation. In prose, a bare number is only a warning,
-// because the number may mean something else.
+// undefined returns the finding for such a citation. On an ordinary page, a bare number is only a warning,
+// because it may mean something else.
 func (b *definitionSet) undefined(ref *corpus.Reference) *diag.Diagnostic {
 	noun := "core principle"
 	owner := "the core document"
@@ -44,10 +46,37 @@ func (b *definitionSet) undefined(ref *corpus.Reference) *diag.Diagnostic {
 	}
 	citingRoles := []corpus.Role{corpus.InHeader, corpus.InHeading, corpus.InTrace, corpus.InViolation}
 	if !ref.IsQualified() && !slices.Contains(citingRoles, ref.Role) {
-		d.Severity = diag.Warning
-		d.Hint += "; if this isn't a citation, add the phrase to notCitations in atelier.yaml"
+		d.Hint += orNotCitation
+		if !ref.From.CitesPrinciples() {
+			d.Severity = diag.Warning
+		}
 	}
 	return d
+}
+
+const orNotCitation = "; if this isn't a citation, add the phrase to notCitations in atelier.yaml"
+
+// patternUndefined checks the form "concurrency Pattern 5". After a path, a pattern is checked as a link.
+func patternUndefined(p *check.Pass, d *corpus.Document) {
+	for _, ref := range d.References {
+		if ref.Kind != corpus.ToPattern || ref.Status != corpus.Dangling || ref.Generated || !d.CitesPrinciples() {
+			continue
+		}
+		if m := ref.Mention; m.Kind == parse.BarePattern && ref.Domain != nil {
+			found := diag.At(d.File, ref.Span, ref.Text).Help("correct the number")
+			found.Severity = diag.Warning
+			p.Report(found.Say("%s has no Pattern %d", ref.Domain.Name, m.Number))
+		}
+	}
+}
+
+func referenceUnknownNumber(p *check.Pass, d *corpus.Document) {
+	for _, n := range d.UnlinkedNumbers() {
+		if n.Compared {
+			p.Report(diag.At(d.File, n.Span, n.Text).Say("%s matches no principle and no phase", n.Text).
+				Help("correct the number" + orNotCitation))
+		}
+	}
 }
 
 func coreUndefined(p *check.Pass, d *corpus.Document) {
@@ -162,15 +191,15 @@ func principleMissingDomain(p *check.Pass, d *corpus.Document) {
 	if len(d.WithoutDomain) == 0 || len(p.Corpus.Domains) == 0 {
 		return
 	}
+	const unchecked = "%s isn't checked, because no cell or heading names exactly one domain"
 	m := d.WithoutDomain[0]
-	found := diag.At(d.File, m.Span, "").
-		Say("%s isn't checked, because no cell or heading names exactly one domain", m.Text).
+	found := diag.At(d.File, m.Span, "").Say(unchecked, m.Text).
 		Help("name the domain before the number, in a cell of its row, or in a heading above it")
 	if others := len(d.WithoutDomain) - 1; others > 0 {
 		found.Message += "; the file has " + plaintext.Count(others, "more such number")
 	}
 	for _, m := range d.WithoutDomain {
-		found.Covers(d.File, m.Span, m.Text)
+		found.Covers(d.File, m.Span, m.Text, fmt.Sprintf(unchecked, m.Text))
 	}
 	p.Report(found)
 }

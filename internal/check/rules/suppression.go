@@ -137,14 +137,14 @@ func baselineStale(p *check.Pass) {
 		if !p.Ran(e.Rule) && p.Known(e.Rule) {
 			continue // the rule didn't run
 		}
-		message := fmt.Sprintf("this %s finding in %s has been fixed, but is still in the baseline: %s",
+		message := fmt.Sprintf("the baseline has a %s finding that is no longer in %s: %s",
 			e.Rule, e.Path, e.Message)
 		p.Report(&diag.Diagnostic{
 			File:    p.Baseline.File,
 			Span:    spans[i],
 			Target:  e.Fingerprint,
 			Message: message,
-			Hint:    "run atelier baseline prune",
+			Hint:    "if you fixed it, run atelier baseline prune; to move a file with its entries, use atelier rename",
 		})
 	}
 }

@@ -101,7 +101,7 @@ func (t *tableChecks) order(table *corpus.Table) {
 				Correct("sort the rows", span, sorted)
 			t.report(table.Schema.Report(corpus.RowOrder), found)
 		}
-		found.Covers(d.File, row.Span, row.Text)
+		found.Covers(d.File, row.Span, row.Text, "the row for "+row.Text+" comes after the row for "+highest.Text)
 	}
 }
 

@@ -44,7 +44,7 @@ func traceMissing(p *check.Pass, d *corpus.Document) {
 // principle, those findings aren't new.
 func coverPrinciples(found *diag.Diagnostic, principles ...*corpus.Principle) *diag.Diagnostic {
 	for _, p := range principles {
-		found.Covers(p.Document.File, p.Section.Span, fullName(p))
+		found.Covers(p.Document.File, p.Section.Span, fullName(p), InQuotes(fullName(p))+" has no trace")
 	}
 	return found
 }

@@ -25,6 +25,8 @@ type revision struct {
 	current *corpus.Corpus
 	// oldPaths maps the paths of renamed documents to those in the base.
 	oldPaths map[string]string
+	// hasMoves means that the change renames a document.
+	hasMoves bool
 	// files maps the documents of the base, and the files that they may have been moved to, to their paths in the base.
 	files map[string]string
 	// domains are the domains of both revisions, by their current names.
@@ -40,6 +42,8 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	base = &revision{corpus: before, baseline: p.Base.Baseline, current: after}
 	current = &revision{corpus: after, baseline: p.Baseline, current: after}
 	current.oldPaths = RenamedPaths(before, after)
+	current.hasMoves = len(current.oldPaths) > 0
+	base.hasMoves = current.hasMoves
 	base.files = followDocuments(before, after)
 	current.files = base.files
 	for _, old := range before.Documents {
@@ -140,7 +144,11 @@ func (r *revision) baselineEntries() *watchedList {
 	}
 	list.place = rules.AtFile(r.current, r.baseline.File.Path)
 	for _, e := range r.baseline.Entries {
-		list.add(e.Fingerprint, e.Rule+" in "+e.Path, nil)
+		key := e.Fingerprint
+		if r.hasMoves { // a move changes the fingerprints, also in the documents that link to the file
+			key = e.Rule + " " + cmp.Or(r.oldPaths[e.Path], e.Path)
+		}
+		list.add(key, e.Rule+" in "+e.Path, nil)
 	}
 	return list
 }

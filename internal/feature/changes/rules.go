@@ -119,6 +119,12 @@ func Since(ctx context.Context, base *check.Base, all []*check.Rule, o check.Opt
 			known[fingerprint] = before.Diagnostics[i].Severity
 		}
 	}
+	// After the merge, only the baseline accepts these findings. It doesn't follow a file that moves.
+	if base.Baseline != nil {
+		for _, e := range base.Baseline.Entries {
+			delete(known, e.Fingerprint)
+		}
+	}
 	o.Base = base
 	o.Known = func(c *corpus.Corpus, found []*diag.Diagnostic) map[*diag.Diagnostic]bool {
 		old := map[*diag.Diagnostic]bool{}

@@ -3,6 +3,7 @@ package generate
 import (
 	"cmp"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -51,9 +52,9 @@ func generatedStale(p *check.Pass) {
 	for _, b := range blocksOf(p).review {
 		if b.ShouldRewrite() {
 			rows := b.Differences()
-			found := staleAt(b, rows[0], "atelier review update")
+			found := staleAt(b, rows[0])
 			for _, row := range rows {
-				found.Covers(found.File, row.Span, cmp.Or(row.Want, row.Have))
+				found.Covers(found.File, row.Span, cmp.Or(row.Want, row.Have), staleAt(b, row).Message)
 			}
 			p.Report(found)
 		}
@@ -89,26 +90,50 @@ func staleAgentFiles(p *check.Pass) {
 			Say("the agent file %s is %s", change.Path, problem).Help("run atelier agents sync")
 		if onlyEdits {
 			rewritten := source.NewFile(change.Path, change.New)
-			d.Correct("rewrite the block", source.Span{End: len(file.Text)}, rewritten.Text)
+			d.Help(staleCure).Correct("rewrite the block", source.Span{End: len(file.Text)}, rewritten.Text)
 		}
 		d.Group = "agent files"
 		p.Report(d)
 	}
 }
 
+// staleCure updates all blocks, whichever command wrote them.
+const staleCure = "run atelier check --fix"
+
 // staleAt returns the finding for an outdated row of a block.
-func staleAt(b *genblock.Block, row genblock.Difference, command string) *diag.Diagnostic {
-	message := "the row “" + row.Have + "” should be “" + row.Want + "”"
+func staleAt(b *genblock.Block, row genblock.Difference) *diag.Diagnostic {
+	have, want := excerpts(row.Have, row.Want)
+	message := "the row “" + have + "” should be “" + want + "”"
 	switch {
 	case row.Have == row.Want:
 		message = "its line breaks or indentation were changed"
 	case row.Have == "":
-		message = "the row “" + row.Want + "” is missing"
+		message = "the row “" + want + "” is missing"
 	case row.Want == "":
-		message = "the row “" + row.Have + "” no longer belongs in it"
+		message = "the row “" + have + "” no longer belongs in it"
 	}
 	return diag.At(b.Document.File, row.Span, b.Name).About(".").Say("the block “%s” is outdated: %s", b.Name, message).
-		Help("run %s", command).Correct("rewrite the block", b.Span, b.Want)
+		Help(staleCure).Correct("rewrite the block", b.Span, b.Want)
+}
+
+var linkDestination = regexp.MustCompile(`\]\([^()\s]*\)`)
+
+// excerpts shortens two rows, so that each one includes the first difference.
+func excerpts(a, b string) (string, string) {
+	const maxLength = 60 // bytes
+	if x, y := linkDestination.ReplaceAllString(a, "]"), linkDestination.ReplaceAllString(b, "]"); x != y {
+		a, b = x, y
+	}
+	same := 0
+	for same < min(len(a), len(b)) && a[same] == b[same] {
+		same++
+	}
+	if max(len(a), len(b)) > maxLength && same > maxLength/2 {
+		start := strings.LastIndexByte(a[:same-maxLength/4], ' ') + 1
+		a = "…" + a[start:]
+		b = "…" + b[start:]
+	}
+	return plaintext.Shorten(a, maxLength), plaintext.Shorten(b, maxLength)
 }
 
 func staleMatrix(p *check.Pass) {
@@ -133,7 +158,7 @@ func staleRows(p *check.Pass, b *genblock.Block) {
 	phase := addingPhase(p.Corpus, b, rows, domains)
 	for _, row := range rows {
 		name := firstCell(row)
-		d := staleAt(b, row, "atelier matrix")
+		d := staleAt(b, row)
 		d.Target = b.Name + " " + name
 		d.Group = b.Name + " of " + b.Document.Path
 		// A row depends only on its domain. Without a core document, a row of the coverage depends on all
@@ -226,7 +251,7 @@ func missingDomains(c *corpus.Corpus, missing []*corpus.Domain) *diag.Diagnostic
 	}
 	found := diag.At(c.Matrix.File, rules.TitleSpan(c.Matrix), strings.Join(names, " ")).About(c.Matrix.Path)
 	for _, domain := range missing {
-		found.Covers(found.File, found.Span, c.DomainKey(domain))
+		found.Covers(found.File, found.Span, c.DomainKey(domain), "the matrix has no rows for "+c.DomainKey(domain))
 	}
 	return found.Say("the matrix has no rows for %s", plaintext.List(names, "and")).
 		Help("write the rows, or run atelier matrix to append them; your own rows stay as they are")

@@ -1,0 +1,111 @@
+package corpus
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"atelier/internal/parse"
+)
+
+// Several guesses can read a number such as P7 as a phase or as plain text. This file is the net below them: it looks
+// at the words again, so that a wrong guess can't hide a mistake.
+
+// An UnlinkedNumber is a word such as P7 or C9 that has no link and no finding, and matches nothing in the corpus.
+type UnlinkedNumber struct {
+	*parse.Mention
+	// Compared means that the number is unknown. Otherwise, the corpus has nothing to compare it with.
+	Compared bool
+}
+
+var (
+	// numberWord matches the numbers up to [maxProseNumber].
+	numberWord = regexp.MustCompile(`\b[PC](?:[1-4][0-9]|[1-9])\b`)
+	phaseWord  = regexp.MustCompile(`(?i)\b(?:phases?|milestones?|roadmap|v\d+\.\d+)\b`)
+)
+
+// CitesPrinciples reports whether a number such as P7 must exist if the document has it. That applies to a domain, the
+// core document, a guide, and the folders of the matrix and the checklists.
+func (d *Document) CitesPrinciples() bool {
+	return d.Domain != nil || d.Kind == KindCore || d.Kind == KindGuide || (d.corpus.HasDomains() && d.usesContext())
+}
+
+// UnlinkedNumbers returns the numbers that match no principle, no phrase of the setting "notCitations", and no phase.
+// It returns none unless the document [Document.CitesPrinciples].
+func (d *Document) UnlinkedNumbers() (numbers []UnlinkedNumber) {
+	if !d.CitesPrinciples() {
+		return nil
+	}
+	r := d.newResolver()
+	isPhase := map[int]bool{} // by offset
+	for _, m := range d.Phases {
+		isPhase[m.Span.Start] = true
+	}
+	accounted := d.accountedText()
+	for _, b := range slices.Concat(d.Blocks, d.HTMLBlocks) {
+		if b.Generated || !strings.ContainsAny(b.Prose.Text, "PC") {
+			continue
+		}
+		for _, at := range numberWord.FindAllStringIndex(b.Prose.Text, -1) {
+			m := &parse.Mention{Kind: parse.PrincipleMention, Block: b, Start: at[0], End: at[1]}
+			m.Text = b.Prose.Text[m.Start:m.End]
+			m.Span = b.Prose.Span(m.Start, m.End)
+			m.Number, _ = strconv.Atoi(m.Text[1:])
+			if m.Text[0] == 'C' {
+				m.Kind = parse.CoreMention
+			}
+			if accounted[m.Span.Start] || r.notCitation(m) {
+				continue
+			}
+			if matches, compared := r.match(m, isPhase[m.Span.Start]); !matches {
+				numbers = append(numbers, UnlinkedNumber{m, compared})
+			}
+		}
+	}
+	return numbers
+}
+
+// accountedText marks the bytes of the source that have a link, a finding, or a line in the report.
+func (d *Document) accountedText() []bool {
+	accounted := make([]bool, len(d.File.Text)+1)
+	mark := func(start, end int) {
+		for i := start; i < end; i++ {
+			accounted[i] = true
+		}
+	}
+	for _, ref := range d.References {
+		if m := ref.Mention; m != nil && (ref.Status == Resolved || ref.Problem != NoProblem) {
+			mark(m.Span.Start, m.Span.End)
+		}
+	}
+	for _, m := range d.WithoutDomain {
+		mark(m.Span.Start, m.Span.End)
+	}
+	for _, l := range d.BareLinks {
+		mark(l.Span.Start, l.Span.End)
+	}
+	return accounted
+}
+
+// match reports whether a number is that of a principle or a phase, and whether there is anything to compare it with.
+func (r *resolver) match(m *parse.Mention, isPhase bool) (matches, compared bool) {
+	c := r.c
+	if m.Kind == parse.CoreMention {
+		return c.Core == nil || c.CoreByNumber(m.Number) != nil, true // a missing core has its own line
+	}
+	domain := r.d.Domain
+	before := m.Before()
+	before = strings.TrimRight(before[max(0, len(before)-contextBytes):], " /-#")
+	if name := strings.ToLower(before[strings.LastIndexAny(before, " (/")+1:]); c.folder(name) != "" {
+		domain = r.domainNamed(name) // nil if it isn't written yet
+	}
+	if domain != nil && domain.Principle(m.Number) != nil {
+		return true, true
+	}
+	if isPhase || phaseWord.MatchString(Sentence(m)) {
+		hasNumber := func(p *RoadmapPhase) bool { return p.Place.Phase == m.Number }
+		return slices.ContainsFunc(c.RoadmapPhases(), hasNumber), len(c.RoadmapPhases()) > 0
+	}
+	return false, domain != nil && len(domain.Principles) > 0
+}
