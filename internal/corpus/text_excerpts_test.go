@@ -36,7 +36,7 @@ func TestMarkdownHasItsOwnDefinitions(t *testing.T) {
 	huge := "[^a]:" + strings.Repeat(" word", 2000)
 	cases := []struct {
 		name, text string
-		want             []string
+		want       []string
 	}{
 		{
 			"definitions at the end", `### P1. Heat

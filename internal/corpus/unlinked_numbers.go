@@ -19,11 +19,7 @@ type UnlinkedNumber struct {
 	Compared bool
 }
 
-var (
-	// numberWord matches the numbers up to [maxProseNumber].
-	numberWord = regexp.MustCompile(`\b[PC](?:[1-4][0-9]|[1-9])\b`)
-	phaseWord  = regexp.MustCompile(`(?i)\b(?:phases?|milestones?|roadmap|v\d+\.\d+)\b`)
-)
+var phaseWord = regexp.MustCompile(`(?i)\b(?:phases?|milestones?|roadmap|v\d+\.\d+)\b`)
 
 // CitesPrinciples reports whether a number such as P7 must exist if the document has it. That applies to a domain, the
 // core document, a guide, and the folders of the matrix and the checklists.
@@ -44,17 +40,10 @@ func (d *Document) UnlinkedNumbers() (numbers []UnlinkedNumber) {
 	}
 	accounted := d.accountedText()
 	for _, b := range slices.Concat(d.Blocks, d.HTMLBlocks) {
-		if b.Generated || !strings.ContainsAny(b.Prose.Text, "PC") {
+		if b.Generated {
 			continue
 		}
-		for _, at := range numberWord.FindAllStringIndex(b.Prose.Text, -1) {
-			m := &parse.Mention{Kind: parse.PrincipleMention, Block: b, Start: at[0], End: at[1]}
-			m.Text = b.Prose.Text[m.Start:m.End]
-			m.Span = b.Prose.Span(m.Start, m.End)
-			m.Number, _ = strconv.Atoi(m.Text[1:])
-			if m.Text[0] == 'C' {
-				m.Kind = parse.CoreMention
-			}
+		for _, m := range numberWords(b) {
 			if accounted[m.Span.Start] || r.notCitation(m) {
 				continue
 			}
@@ -64,6 +53,31 @@ func (d *Document) UnlinkedNumbers() (numbers []UnlinkedNumber) {
 		}
 	}
 	return numbers
+}
+
+// numberWords returns each word of a block that is P or C with a number from 1 to [maxProseNumber]. A regular
+// expression would make a whole check a third slower.
+func numberWords(b *parse.Block) (words []*parse.Mention) {
+	text := b.Prose.Text
+	for start, end := 0, 0; start < len(text); start = end + 1 {
+		for end = start; end < len(text) && isWordByte(text[end]); {
+			end++
+		}
+		word := text[start:end]
+		if len(word) < 2 || (word[0] != 'P' && word[0] != 'C') || word[1] < '1' || word[1] > '9' {
+			continue
+		}
+		if number, err := strconv.Atoi(word[1:]); err == nil && number <= maxProseNumber {
+			m := &parse.Mention{Kind: parse.PrincipleMention, Block: b, Start: start, End: end, Text: word}
+			m.Number = number
+			m.Span = b.Prose.Span(start, end)
+			if word[0] == 'C' {
+				m.Kind = parse.CoreMention
+			}
+			words = append(words, m)
+		}
+	}
+	return words
 }
 
 // accountedText marks the bytes of the source that have a link, a finding, or a line in the report.
@@ -108,4 +122,8 @@ func (r *resolver) match(m *parse.Mention, isPhase bool) (matches, compared bool
 		return slices.ContainsFunc(c.RoadmapPhases(), hasNumber), len(c.RoadmapPhases()) > 0
 	}
 	return false, domain != nil && len(domain.Principles) > 0
+}
+
+func isWordByte(c byte) bool {
+	return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || ('0' <= c && c <= '9') || c == '_'
 }
