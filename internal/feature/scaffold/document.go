@@ -89,9 +89,6 @@ func firstCollection(c *corpus.Corpus) string {
 		return "domains"
 	}
 	base, _ := doublestar.SplitPattern(c.Config.Collections[0])
-	if base == "." && c.Config.Plain && c.Core == nil {
-		return "principles" // a folder named "domains" would give a role to files such as ROADMAP.md
-	}
 	if base == "." && c.Core != nil { // each Markdown file is a document
 		return path.Dir(path.Dir(c.Core.Path))
 	}

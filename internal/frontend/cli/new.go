@@ -36,7 +36,7 @@ func newNewDomain(a *app) *cobra.Command {
 		Short: "Create a domain and its principles",
 		Long: `Creates first-principles.md with a heading for each principle, and adds the file
 to the manifest. NAME is a folder in domains/, or a path such as
-languages/elixir. After an import, the default is principles/.`,
+languages/elixir.`,
 		Example: `  atelier new domain payments "Charges are Idempotent" "Refunds are Traceable"
   atelier new domain languages/elixir --title Elixir "Processes Crash Alone"`,
 		Args: cobra.MinimumNArgs(1),
