@@ -98,7 +98,11 @@ func Totals(c *corpus.Corpus) string {
 			}
 		}
 	}
-	return plaintext.Count(mappings, "mapping") + " in " + plaintext.Count(len(domains), "domain")
+	totals := plaintext.Count(mappings, "mapping") + " in " + plaintext.Count(len(domains), "domain")
+	if languages := collection(c, true); len(languages) > 0 {
+		totals += ", not counting " + plaintext.Count(len(languages), "language")
+	}
+	return totals
 }
 
 // IsLanguage reports whether a domain belongs to the languages, which have a

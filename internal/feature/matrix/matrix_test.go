@@ -244,7 +244,7 @@ func TestTitlesAreEscaped(t *testing.T) {
 func TestTotalsCountOnlyTraces(t *testing.T) {
 	files := whole()
 	files["domains/alpha/first-principles.md"] += "\n### P3. Untraced\nIt has no reason.\n"
-	if got := Totals(load(t, files)); got != "2 mappings in 1 domain" {
+	if got := Totals(load(t, files)); got != "2 mappings in 1 domain, not counting 1 language" {
 		t.Errorf("got %q", got)
 	}
 }
