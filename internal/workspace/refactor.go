@@ -5,11 +5,13 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
@@ -31,6 +33,7 @@ func (s *Snapshot) Refactor(ctx context.Context, operations ...refactor.Operatio
 	}
 	steps := []func(*Snapshot) ([]source.Change, error){
 		func(*Snapshot) ([]source.Change, error) { return plan.Changes, nil },
+		func(after *Snapshot) ([]source.Change, error) { return nil, after.keepsExcluded(s, plan.Moves) },
 		func(after *Snapshot) ([]source.Change, error) { return nil, plan.Verify(after.corpus) },
 		func(after *Snapshot) ([]source.Change, error) { return plan.FormerNameChanges(after.corpus) },
 		func(after *Snapshot) ([]source.Change, error) { return after.updateCounts(ctx, plan.ResizedDomains()) },
@@ -157,4 +160,15 @@ func (w *Workspace) pathFromRoot(name string) (string, bool) {
 	name = filepath.Clean(name)
 	folder, inside := safefs.RelPath(w.dir, filepath.Dir(name))
 	return path.Join(folder, filepath.Base(name)), inside
+}
+
+// keepsExcluded returns an error if a move takes a file out of the setting "exclude", as the move of its folder can.
+func (s *Snapshot) keepsExcluded(before *Snapshot, moves map[string]string) error {
+	for _, from := range slices.Sorted(maps.Keys(moves)) {
+		if config.Match(before.corpus.Config.Exclude, from) && !config.Match(s.corpus.Config.Exclude, moves[from]) {
+			return fmt.Errorf("the setting “exclude” has %s but not %s, so the file could get published; "+
+				"add the new path to the setting first", from, moves[from])
+		}
+	}
+	return nil
 }
