@@ -48,6 +48,8 @@ func (d *Document) frontMatterHas(key, value string) bool {
 var (
 	// plusBlock matches front matter between "+++" lines, which GitHub shows as text.
 	plusBlock = regexp.MustCompile(`\A\+\+\+[ \t]*\n(?s:.*?)\n[ \t]*\+\+\+`)
+	// openBlock matches the first lines of front matter that is never closed.
+	openBlock = regexp.MustCompile(`\A(?:---|\+\+\+)[ \t]*\n(?:.+\n?)*`)
 	draftLine = regexp.MustCompile(`(?mi)^[ \t"']*(?:draft[ \t"':=]+true|published[ \t"':=]+false)\b`)
 )
 
@@ -56,7 +58,9 @@ func (d *Document) isDraft() bool {
 	isMarked := d.frontMatterHas("draft", "true") || d.frontMatterHas("Draft", "true") ||
 		d.frontMatterHas("published", "false")
 	if d.Front.Values == nil {
-		isMarked = draftLine.MatchString(cmp.Or(d.File.Slice(d.Front.Span), plusBlock.FindString(d.File.Text)))
+		text := d.File.Text
+		block := cmp.Or(d.File.Slice(d.Front.Span), plusBlock.FindString(text), openBlock.FindString(text))
+		isMarked = draftLine.MatchString(block)
 	}
 	return isMarked || strings.Contains("/"+d.Path, "/_drafts/")
 }

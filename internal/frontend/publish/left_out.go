@@ -20,7 +20,8 @@ func leftOut(c *corpus.Corpus) (notes []string) {
 	note(corpus.Draft, "draft", "left out %s, such as %s; to see drafts, run atelier serve")
 	note(corpus.Unlisted, "page", "the menu, the search, and the exports leave out %s, such as the unlisted %s")
 	if skipped := report.SkippedSyntax(c); skipped != "" {
-		notes = append(notes, skipped)
+		notes = append(notes, skipped,
+			"pages that only another generator hides are published; list them in the setting “exclude”")
 	}
 	return notes
 }
