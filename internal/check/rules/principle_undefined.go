@@ -45,11 +45,12 @@ func (b *definitionSet) undefined(ref *corpus.Reference) *diag.Diagnostic {
 		d.See(b.file, b.defs[n-1].Section.Span, "the last "+noun)
 	}
 	citingRoles := []corpus.Role{corpus.InHeader, corpus.InHeading, corpus.InTrace, corpus.InViolation}
-	if !ref.IsQualified() && !slices.Contains(citingRoles, ref.Role) {
+	mayBeText := !ref.IsQualified() && !slices.Contains(citingRoles, ref.Role)
+	if mayBeText || ref.Role == corpus.InHeading { // such as "P99 Latency"
 		d.Hint += orNotCitation
-		if !ref.From.CitesPrinciples() {
-			d.Severity = diag.Warning
-		}
+	}
+	if mayBeText && !ref.From.CitesPrinciples() {
+		d.Severity = diag.Warning
 	}
 	return d
 }
