@@ -32,7 +32,8 @@ func PlaceFingerprints(c *corpus.Corpus, ds []*diag.Diagnostic, before map[strin
 		}
 		for _, place := range ds[i].Places {
 			path := cmp.Or(before[place.File.Path], place.File.Path)
-			key := ds[i].Rule + "\x00" + path + "\x00" + plaintext.OneLine(place.Name)
+			name := cmp.Or(before[place.Name], place.Name) // it may be the target of a link
+			key := ds[i].Rule + "\x00" + path + "\x00" + plaintext.OneLine(name)
 			ordinals[key]++
 			sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%d", key, ordinals[key]))
 			out[i] = append(out[i], hex.EncodeToString(sum[:16]))

@@ -29,7 +29,9 @@ type Suppressed struct {
 
 // Filter returns a result with only the findings for whose index keep returns true.
 func (out Result) Filter(keep func(i int) bool) Result {
-	kept := Result{Suppressed: out.Suppressed, Baselined: out.Baselined, Unchecked: out.Unchecked, Ran: out.Ran}
+	kept := out
+	kept.Diagnostics = nil
+	kept.Fingerprints = nil
 	for i, d := range out.Diagnostics {
 		if keep(i) {
 			kept.Diagnostics = append(kept.Diagnostics, d)

@@ -92,6 +92,7 @@ type fileIndex struct {
 
 	phases         func() []*RoadmapPhase // [Corpus.readPhases]
 	milestone      func() milestone       // [Corpus.readCurrentMilestone]
+	roadmapDates   func() roadmapDates    // [Corpus.readRoadmapDates]
 	repository     func() fileList        // [Corpus.listRepository]
 	skippedAnchors *sync.Map              // [Corpus.anchorsOfSkipped]
 }

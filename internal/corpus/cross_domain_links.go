@@ -56,85 +56,33 @@ type Direction uint8
 
 // The directions of links.
 const (
-	// Unordered means that the manifest doesn't say which end is older.
+	// Unordered means that the ends have the same date, or that one has none.
 	Unordered Direction = iota
 	Forward
 	Backward
 )
 
-// DirectionOf returns the direction of a link to a written or planned document of another domain. Since orders
-// the two ends. An unlisted domain is the newest if the current milestone delivers it. Every link from the core
-// document goes backward.
+// DirectionOf returns the direction of a link to a written or planned document of another domain. [Corpus.DateOf]
+// orders the two ends. Every link from the core document goes backward.
 func (c *Corpus) DirectionOf(from *Document, to string) Direction {
-	fromNewest := c.inNewestDomain(from)
-	toNewest := c.inNewestDomain(c.Document(to))
-	source, sourceIsDated := c.SinceOf(from.Path)
-	target, targetIsDated := c.SinceOf(to)
+	source := c.DateOf(from.Path)
+	target := c.DateOf(to)
 	switch {
-	case c.Manifest == nil:
+	case from == c.Core && (c.Manifest != nil || c.HasRoadmap()):
+		return Backward
+	case source.Source == Undated || target.Source == Undated:
 		return Unordered
-	case from == c.Core:
+	case source.Since.Before(target.Since):
 		return Backward
-	case fromNewest && !toNewest:
-		return Forward
-	case toNewest && !fromNewest && from.Kind != KindGuide:
-		return Backward
-	case !sourceIsDated || !targetIsDated:
-		return Unordered
-	case source.Before(target):
-		return Backward
-	case target.Before(source):
+	case target.Since.Before(source.Since):
 		return Forward
 	}
 	return Unordered
 }
 
-// inNewestDomain reports whether the current milestone delivers the domain of a document, and the manifest doesn't
-// list it yet. It is false for nil.
-func (c *Corpus) inNewestDomain(d *Document) bool {
-	return d != nil && d.Domain != nil && !c.Manifest.listsDomainAt(d.Domain.Path) && c.IsNewWork(d.Domain.First)
-}
-
-// SinceOf returns the Since of a written or planned document, if it has one. Until the manifest lists new work, that
-// is the current milestone.
-func (c *Corpus) SinceOf(name string) (since Since, isDated bool) {
-	if row := c.AgeRowAt(name); row != nil {
-		return row.Since, row.Dated()
-	}
-	if d := c.Document(name); d != nil && c.IsNewWork(d) {
-		return c.milestone().since, true
-	}
-	return Since{}, false
-}
-
 // IsBackLink reports whether a crossing to a path needs an acknowledgement that the manifest lacks.
 func (c *Corpus) IsBackLink(from *Document, to string) bool {
 	return c.DirectionOf(from, to) == Backward && c.Manifest.Acknowledges(from.Path, to) == nil
-}
-
-// domainFolderOf returns the folder of the domain of a written or planned document, or "".
-func (c *Corpus) domainFolderOf(name string) string {
-	if d := c.Document(name); d != nil {
-		return c.FolderOf(d)
-	}
-	return c.domainFolderAround(name)
-}
-
-// AgeRowAt is like [Document.AgeRow], for a document that may be only planned.
-func (c *Corpus) AgeRowAt(name string) *ManifestRow {
-	if d := c.Document(name); d != nil {
-		return d.AgeRow()
-	}
-	return c.Manifest.RowOf(name)
-}
-
-// AgeRow returns the manifest row that decides a document's age, or nil. An unlisted page uses
-// the row of its domain.
-func (d *Document) AgeRow() *ManifestRow {
-	if d.Row == nil && d.Domain != nil && d.Kind == KindPage {
-		return d.Domain.First.Row
-	}
-	return d.Row
 }
 
 // FolderOf returns the folder of a document's domain or of the core document. It returns "" for

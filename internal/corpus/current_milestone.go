@@ -9,7 +9,6 @@ import (
 
 // A milestone is the first milestone of the roadmap that has a pending or an active phase.
 type milestone struct {
-	since Since
 	// delivers has the files and folders that any of its phases names.
 	delivers map[string]bool
 	// due has those that an incomplete phase names, with the last such phase.
@@ -23,9 +22,8 @@ func (c *Corpus) readCurrentMilestone() milestone {
 	if len(open) == 0 {
 		return milestone{}
 	}
-	first := slices.MinFunc(open, func(a, b *RoadmapPhase) int { return a.Place.Compare(b.Place) })
+	first := slices.MinFunc(open, comparePhases)
 	m := milestone{delivers: map[string]bool{}, due: map[string]*RoadmapPhase{}}
-	m.since, _ = ParseSince(first.Version())
 	for _, p := range c.RoadmapPhases() {
 		if p.Version() != first.Version() {
 			continue

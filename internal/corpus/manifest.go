@@ -28,8 +28,6 @@ type Manifest struct {
 	acks   map[[2]string]*Acknowledgement // by From and To
 	// domains are the names of the domains whose first-principles it lists.
 	domains map[string]bool
-	// folders are the folders of the written or planned domains of which it lists a document.
-	folders map[string]bool
 	// plannedDomains are the folders of the domains that it plans.
 	plannedDomains map[string]bool
 }
@@ -223,7 +221,6 @@ func (c *Corpus) readManifest() {
 		byPath:         map[string]*ManifestRow{},
 		domains:        map[string]bool{},
 		acks:           map[[2]string]*Acknowledgement{},
-		folders:        map[string]bool{},
 		plannedDomains: map[string]bool{},
 	}
 	m.readNames(c)
@@ -252,9 +249,6 @@ func (c *Corpus) readManifest() {
 		if d := c.byPath[r.Path]; d != nil {
 			d.Row = r
 		}
-	}
-	for _, r := range m.Rows {
-		m.folders[c.domainFolderOf(r.Path)] = true
 	}
 	for _, a := range slices.Backward(m.Acks) {
 		a.From = c.acknowledged(a.From)
@@ -300,9 +294,6 @@ func (r *ManifestRow) outranks(earlier *ManifestRow) bool {
 	}
 	return r.Since.Before(earlier.Since)
 }
-
-// listsDomainAt reports whether the manifest lists any document of the domain in a folder.
-func (m *Manifest) listsDomainAt(folder string) bool { return m != nil && m.folders[folder] }
 
 // acknowledged returns the document that a cell names. A domain folder means its principles
 // document.

@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"io/fs"
 	"path"
 	"regexp"
 	"strings"
@@ -26,6 +27,9 @@ type Deliverable struct {
 // two bytes, so a hostile roadmap could take a lot of memory.
 const maxDeliverables = 10_000
 
+// maxDeliverableLength limits a path, in bytes, because each folder above it is looked up.
+const maxDeliverableLength = 300
+
 var (
 	// pathWord is a word, which can contain lists in braces with spaces.
 	pathWord = regexp.MustCompile(`[^\s{}()“”",;]+(?:\{[^{}]*\}[^\s{}()“”",;]*)*`)
@@ -39,7 +43,7 @@ func (c *Corpus) deliverables(roadmap *Document, cell *parse.Block, most int) []
 	var out []*Deliverable
 	add := func(d *Deliverable) {
 		d.Path = path.Clean(d.Path)
-		if len(out) == most || d.Path == ".." || strings.HasPrefix(d.Path, "../") || path.IsAbs(d.Path) {
+		if len(out) == most || len(d.Path) > maxDeliverableLength || !fs.ValidPath(d.Path) {
 			return
 		}
 		d.Exists, _, d.ActualPath = c.Find(d.Path)

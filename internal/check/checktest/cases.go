@@ -92,7 +92,7 @@ func optionsOf(t testing.TB, files map[string][]byte, rules []*check.Rule) check
 }
 
 // baseOf returns the revision before a change, or nil if no file is named "PATH (before)". Files
-// without such a version are unchanged.
+// without such a version are unchanged, and "PATH (before)" with the line "(none)" marks a new file.
 func baseOf(t testing.TB, files map[string][]byte, rules []*check.Rule) *check.Base {
 	before := maps.Clone(files)
 	changed := false
@@ -100,6 +100,9 @@ func baseOf(t testing.TB, files map[string][]byte, rules []*check.Rule) *check.B
 		if name, ok := strings.CutSuffix(name, " (before)"); ok {
 			before[name] = data
 			changed = true
+			if string(data) == "(none)\n" {
+				delete(before, name)
+			}
 		}
 	}
 	if !changed {

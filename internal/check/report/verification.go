@@ -42,6 +42,7 @@ func Verify(f *Findings) Verification {
 	var counts []string
 	if f.Corpus.HasDomains() {
 		counts = slices.Concat(v.traces(), v.matrix(), v.links())
+		v.assumedDates()
 		v.numbersWithoutDomain()
 		v.unlinkedNumbers()
 		v.lostDomains()
@@ -68,8 +69,8 @@ type verifier struct {
 	out Verification
 	// ignored has the rules that would have added to a count without the setting "ignores".
 	ignored map[string]bool
-	// failed has the sorted offsets that the findings about traces and directions point to.
-	failed map[*source.File][]int
+	// failed has the sorted offsets that errors point to.
+	failed map[failure][]int
 	// lacksSince means that a line already asks for a Since.
 	lacksSince bool
 }
@@ -80,13 +81,24 @@ func (v *verifier) add(what, cure string) {
 
 func (v *verifier) selects(path string) bool { return v.Within == nil || v.Within(path) }
 
+// A failure stands for the errors of a rule in a file.
+type failure struct {
+	file *source.File
+	rule string
+}
+
+// anyRule is the rule of a [failure] that has all errors.
+const anyRule = ""
+
 func (v *verifier) findFailures() {
-	v.failed = map[*source.File][]int{}
+	v.failed = map[failure][]int{}
 	for _, d := range v.Found {
-		if d.Severity == diag.Error && (strings.HasPrefix(d.Rule, "trace/") || d.Rule == "link/back-link") {
-			v.failed[d.File] = append(v.failed[d.File], d.Span.Start)
-			for _, place := range d.Places {
-				v.failed[place.File] = append(v.failed[place.File], place.Span.Start)
+		if d.Severity != diag.Error {
+			continue
+		}
+		for _, place := range append([]diag.Place{{File: d.File, Span: d.Span}}, d.Places...) {
+			for _, key := range []failure{{place.File, d.Rule}, {place.File, anyRule}} {
+				v.failed[key] = append(v.failed[key], place.Span.Start)
 			}
 		}
 	}
@@ -95,19 +107,24 @@ func (v *verifier) findFailures() {
 	}
 }
 
-// fails reports whether a trace or the direction of a link has an error within a span.
-func (v *verifier) fails(d *corpus.Document, span source.Span) bool {
-	offsets := v.failed[d.File]
+// fails reports whether a rule has an error within a span.
+func (v *verifier) fails(rule string, d *corpus.Document, span source.Span) bool {
+	offsets := v.failed[failure{d.File, rule}]
 	i, _ := slices.BinarySearch(offsets, span.Start)
 	return i < len(offsets) && offsets[i] < span.End
 }
 
-// passes reports whether a principle has a trace to core principles that exist, and whether its rows agree.
+// passes reports whether a principle has a trace to core principles that exist, and no error in any part of it.
 func (v *verifier) passes(p *corpus.Principle) bool {
 	isUndefined := func(number int) bool { return v.Corpus.Core != nil && v.Corpus.CoreByNumber(number) == nil }
-	rowFails := func(row *corpus.Trace) bool { return row != nil && v.fails(row.Document, row.Span) }
+	rowFails := func(row *corpus.Trace) bool { return row != nil && v.fails(anyRule, row.Document, row.Span) }
+	coreFails := func(m *parse.Mention) bool {
+		code, _ := m.Block.Prose.InCode(m.Start) // it includes the title
+		return v.fails(anyRule, p.Document, m.Block.Prose.Span(m.Start, max(m.End, code.End)))
+	}
 	return len(p.CoreNumbers()) > 0 && !slices.ContainsFunc(slices.Concat(p.CoreNumbers(), p.InProse), isUndefined) &&
-		!rowFails(p.Trace) && !slices.ContainsFunc(p.MatrixRows, rowFails)
+		!rowFails(p.Trace) && !slices.ContainsFunc(p.MatrixRows, rowFails) &&
+		!v.fails(anyRule, p.Document, p.Section.Span) && !slices.ContainsFunc(p.Section.DerivesFrom, coreFails)
 }
 
 // reads reports whether a rule reports its findings in a document.
@@ -154,7 +171,7 @@ func (v *verifier) matrix() (counts []string) {
 	unread := map[string][]*corpus.MatrixTable{}
 	for _, t := range v.Corpus.MatrixTables() {
 		if len(t.Coverage) > 0 && v.reads("trace/coverage-claim", t.Document) {
-			passes := func(row corpus.CoverageRow) bool { return !v.fails(t.Document, row.Span) }
+			passes := func(row corpus.CoverageRow) bool { return !v.fails(anyRule, t.Document, row.Span) }
 			coverage += len(xslices.Filter(t.Coverage, passes))
 		}
 		if len(t.Unread) > 0 && v.selects(t.Document.Path) {
@@ -191,11 +208,11 @@ func (v *verifier) unreadTables(tables []*corpus.MatrixTable) {
 	v.add(what, cure)
 }
 
-// links counts the links between domains. Two documents with the same Since have no order, but it is verified that
+// links counts the links between domains. Two documents with the same date have no order, but it is verified that
 // their domains don't link to each other.
 func (v *verifier) links() []string {
 	c := v.Corpus
-	hasMilestones := slices.ContainsFunc(v.Corpus.Documents, func(d *corpus.Document) bool {
+	hasMilestones := c.HasRoadmap() || slices.ContainsFunc(c.Documents, func(d *corpus.Document) bool {
 		return d.Domain != nil && d.Row.Dated() && !d.Row.Unphased()
 	})
 	verified := 0
@@ -205,14 +222,14 @@ func (v *verifier) links() []string {
 		for _, x := range d.Crossings() {
 			isOpen := c.DirectionOf(d, x.OwnerPath) == corpus.Unordered &&
 				c.Manifest.Acknowledges(d.Path, x.OwnerPath) == nil
-			isMutual[x.Folder] = isMutual[x.Folder] || (isOpen && v.fails(d, x.Span))
+			isMutual[x.Folder] = isMutual[x.Folder] || (isOpen && v.fails("link/back-link", d, x.Span))
 			switch {
 			case !v.reads("link/back-link", d), x.Status == corpus.Dangling, c.IsBackLink(d, x.OwnerPath):
 			case !isOpen:
 				verified++
-			case !hasMilestones || !d.AgeRow().Dated():
+			case !hasMilestones || c.DateOf(d.Path).Source == corpus.Undated:
 				undated = append(undated, d.Path)
-			case !c.AgeRowAt(x.OwnerPath).Dated():
+			case c.DateOf(x.OwnerPath).Source == corpus.Undated:
 				undated = append(undated, x.OwnerPath)
 			case !isMutual[x.Folder]:
 				verified++
@@ -229,6 +246,22 @@ func (v *verifier) links() []string {
 		v.lacksSince = true
 	}
 	return []string{plaintext.Count(verified, "link") + " between domains"}
+}
+
+// assumedDates names the domains that nothing dates, unless they have an error for that.
+func (v *verifier) assumedDates() {
+	var domains []*corpus.Domain
+	for _, d := range v.Corpus.Domains {
+		hasError := len(v.failed[failure{d.First.File, "change/undated-domain"}]) > 0
+		if v.Corpus.DateOf(d.First.Path).Source == corpus.Assumed && v.selects(d.First.Path) && !hasError {
+			domains = append(domains, d)
+		}
+	}
+	if len(domains) > 0 {
+		names := plaintext.List(xslices.Map(domains, func(d *corpus.Domain) string { return d.Name }), "and")
+		v.add("the date of "+names+", which is assumed to be "+v.Corpus.DateOf(domains[0].First.Path).Text,
+			"name each folder, such as "+domains[0].Path+"/, in a phase of "+v.Corpus.Config.Roadmap)
+	}
 }
 
 func (v *verifier) numbersWithoutDomain() {

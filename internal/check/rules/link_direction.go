@@ -23,27 +23,24 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 	to := x.OwnerPath
 	d := diag.At(x.From.File, x.Span, to)
 	d.Group = x.From.Path + " " + to
-	from := x.From.AgeRow()
-	row := c.AgeRowAt(to)
-	switch {
-	case x.From == c.Core:
+	if x.From == c.Core {
 		d.Say("the core document links to “%s”, but it must not link to other documents", to).
 			Help("link from the other document to the core document instead")
-	case row == nil:
-		d.Say("“%s” links to “%s”, which is newer because the current milestone delivers it", x.From.Path, to)
-		helpAcknowledge(c, d, "link from the newer document instead", x)
-	default:
-		d.Say("“%s” (%s) links to the newer document “%s” (%s)", x.From.Path, since(from), to, since(row))
-		helpAcknowledge(c, d, "link from the newer document instead", x)
+	} else {
+		older := c.DateOf(x.From.Path)
+		newer := c.DateOf(to)
+		d.Say("“%s” (%s) links to the newer document “%s” (%s)", x.From.Path, older.Text, to, newer.Text)
+		seeDate(d, "this document", older)
+		seeDate(d, "the newer document", newer)
+		helpAcknowledge(c, d, "link from the newer document instead. To correct a date, "+howToDate(c, older, newer), x)
 	}
 	if x.Path != to && x.Status != corpus.External {
 		d.Message += "; " + InQuotes(x.Text) + " belongs to that document"
 	}
-	if from != nil {
-		d.With(relatedRow(c, from, "this document's row"))
-	}
-	if row != nil {
-		d.With(relatedRow(c, row, "the newer document's row"))
+	// Without a place, the text of the paragraph would identify the link, and removing its neighbor would make it new.
+	d.Covers(d.File, d.Span, to, d.Message)
+	if c.Manifest == nil {
+		return d
 	}
 	for _, a := range c.Manifest.Acks {
 		swapped := a.From == to && a.To == x.From.Path
@@ -57,7 +54,7 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 
 // helpAcknowledge sets a help that offers a remedy, and the table that acknowledges some links instead.
 func helpAcknowledge(c *corpus.Corpus, d *diag.Diagnostic, remedy string, links ...corpus.Crossing) {
-	d.Help("%s, or add this table to %s, with your reason", remedy, c.Config.FormerNamesFile())
+	d.Help("%s. To allow a link, add this table to %s, with your reason", remedy, c.Config.FormerNamesFile())
 	d.Snippet = []string{"| From | To | Why |", "| --- | --- | --- |"}
 	for _, x := range links[:min(len(links), maxPlaces)] {
 		row := fmt.Sprintf("| `%s` | `%s` | |", x.From.Path, x.OwnerPath)
@@ -65,23 +62,32 @@ func helpAcknowledge(c *corpus.Corpus, d *diag.Diagnostic, remedy string, links 
 	}
 }
 
-// since returns a row's milestone and phase for a message. New work may have no row yet.
-func since(row *corpus.ManifestRow) string {
-	if row == nil {
-		return "the current milestone"
+// seeDate adds the place that a document's date comes from.
+func seeDate(d *diag.Diagnostic, document string, date corpus.Date) {
+	switch {
+	case date.File == nil:
+	case date.Source == corpus.Assumed:
+		d.See(date.File, date.Span, "no phase names this domain, so atelier assumes "+date.Text)
+	default:
+		d.See(date.File, date.Span, "the row that dates "+document)
 	}
-	if row.Unphased() {
-		return "no milestone"
+}
+
+// howToDate says how to change either of two dates.
+func howToDate(c *corpus.Corpus, a, b corpus.Date) string {
+	const inManifest = "set the document's “Since” in the manifest"
+	if c.Config.Roadmap == "" || (a.Source == corpus.FromManifest && b.Source == corpus.FromManifest) {
+		return inManifest
 	}
-	return row.SinceText
+	return "add the path to the roadmap phase that created it, or " + inManifest
 }
 
 // A domainPair is the folders of the source and the target of a link.
 type domainPair struct{ from, to string }
 
-// mutualLinks reports the domains that link to each other, among the links that the manifest neither orders nor
-// acknowledges. The finding is in the direction with fewer links, which is the easier one to remove. Its places are the
-// linking documents of both directions.
+// mutualLinks reports the domains that link to each other, among the links that have no order and aren't
+// acknowledged. The finding is in the direction with fewer links, which is the easier one to remove. Its places are the
+// linked pairs of documents, in both directions.
 func mutualLinks(p *check.Pass) {
 	c := p.Corpus
 	var pairs []domainPair
@@ -113,27 +119,23 @@ func mutualLinks(p *check.Pass) {
 			Say("“%s” and “%s” link to each other", pair.from, pair.to).
 			See(back[0].From.File, back[0].Span, "the first link from "+InQuotes(pair.to))
 		for _, x := range slices.Concat(there, back) {
-			sameDocument := len(found.Places) > 0 && found.Places[len(found.Places)-1].File == x.From.File
-			if !sameDocument {
-				found.Covers(x.From.File, x.Span, "the links to "+x.Folder, found.Message)
-			}
+			message := fmt.Sprintf("%s, here to “%s”", found.Message, x.OwnerPath)
+			found.Covers(x.From.File, x.Span, x.OwnerPath, message)
 		}
-		helpAcknowledge(c, found, "remove the links in one direction", there...)
+		dating := howToDate(c, c.DateOf(there[0].From.Path), c.DateOf(there[0].OwnerPath))
+		helpAcknowledge(c, found, "remove the links in one direction. To say which domain is newer, "+dating, there...)
 		p.Report(found)
 	}
 }
 
-// lacksSince reports whether a document has no Since because of a mistake with its own finding: its cell is invalid,
+// lacksSince reports whether a document has no date because of a mistake with its own finding: its cell is invalid,
 // or the manifest dates its domain but doesn't list the document. It is false for nil.
 func lacksSince(c *corpus.Corpus, d *corpus.Document) bool {
-	if d == nil {
+	if d == nil || c.DateOf(d.Path).Source != corpus.Undated {
 		return false
 	}
-	if _, isDated := c.SinceOf(d.Path); isDated {
-		return false
-	}
-	if row := d.AgeRow(); row != nil {
-		return row.SinceCell != nil
+	if d.Row != nil {
+		return d.Row.SinceCell != nil
 	}
 	return d.Domain != nil && d.Domain.First.Row.Dated()
 }

@@ -70,25 +70,23 @@ func TestLinkRelatedLocations(t *testing.T) {
 		want       []string // hint, target, related places
 	}{
 		{"link/back-link", "both rows and the ways out", []edit{backward}, []string{
-			"link from the newer document instead, or add this table to MANIFEST.md, with your reason",
+			"link from the newer document instead. To correct a date, set the document's “Since” in the manifest. To allow a link, add this table to MANIFEST.md, with your reason",
 			"domains/sample/topic.md",
-			"MANIFEST.md:7:4 this document's row",
-			"MANIFEST.md:9:4 the newer document's row",
+			"MANIFEST.md:7:4 the row that dates this document",
+			"MANIFEST.md:9:4 the row that dates the newer document",
 		}},
 		{"link/back-link", "the row that acknowledges another link", []edit{backward, acknowledges("domains/older/patterns.md", "domains/sample/first-principles.md")}, []string{
-			"link from the newer document instead, or add this table to MANIFEST.md, with your reason",
+			"link from the newer document instead. To correct a date, set the document's “Since” in the manifest. To allow a link, add this table to MANIFEST.md, with your reason",
 			"domains/sample/topic.md",
-			"MANIFEST.md:7:4 this document's row",
-			"MANIFEST.md:9:4 the newer document's row",
+			"MANIFEST.md:7:4 the row that dates this document",
+			"MANIFEST.md:9:4 the row that dates the newer document",
 			"MANIFEST.md:17:3 this row acknowledges a link to “domains/sample/first-principles.md”",
 		}},
 		{"link/back-link", "core", []edit{{"domains/core/first-principles.md", "It does what it says.", "See older P1."}}, []string{
 			"link from the other document to the core document instead", "domains/older/first-principles.md",
-			"MANIFEST.md:5:4 this document's row",
-			"MANIFEST.md:6:4 the newer document's row",
 		}},
 		{"link/back-link", "the other way", []edit{{file: "MANIFEST.md"}, backward}, []string{
-			"remove the links in one direction, or add this table to MANIFEST.md, with your reason",
+			"remove the links in one direction. To say which domain is newer, add the path to the roadmap phase that created it, or set the document's “Since” in the manifest. To allow a link, add this table to MANIFEST.md, with your reason",
 			"domains/sample", "domains/sample/first-principles.md:7:47 the first link from “domains/sample”",
 		}},
 		{"link/dangling", "the most similar document", []edit{{decisions, topOf, topOf + "\nSee `domains/sample/topik`.\n"}}, []string{

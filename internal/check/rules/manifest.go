@@ -94,8 +94,10 @@ func manifestMissing(p *check.Pass) {
 	const consequence = "so atelier can't find every back-link"
 	const help = "list the documents or the domains, for example in a “| Path | Since |” table"
 	isDated := func(d *corpus.Document) bool { return d.Domain != nil && d.Row.Dated() && !d.Row.Unphased() }
+	hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0
 	switch {
 	case len(domains) == 0 || c.Config.Manifest == "":
+	case c.HasRoadmap() && (hasOtherPurpose || ReadableManifest(c) != nil): // the roadmap dates the domains
 	case m == nil:
 		first := cmp.Or(c.Core, domains[0].First)
 		p.Report(diag.At(first.File, TitleSpan(first), c.Config.Manifest).About(c.Config.Manifest).
@@ -103,7 +105,7 @@ func manifestMissing(p *check.Pass) {
 			Help("create the file, and " + help))
 	case ReadableManifest(c) == nil:
 		found := diag.At(m.File, TitleSpan(m), m.Path).About(m.Path)
-		if hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0; !hasOtherPurpose {
+		if !hasOtherPurpose {
 			found.Severity = diag.Error
 		}
 		p.Report(found.Say("%s lists no documents, %s", m.Path, consequence).Help(help))
@@ -125,6 +127,9 @@ func manifestSinceCells(p *check.Pass, d *corpus.Document) {
 			continue
 		}
 		text := plaintext.OneLine(row.SinceText)
+		if text == "" && p.Corpus.DateOf(row.Path).Source == corpus.FromRoadmap {
+			continue
+		}
 		found := diag.At(d.File, CellSpan(row.SinceCell), cmp.Or(text, row.NameText())).
 			Say("%s isn't a valid milestone and phase", InQuotes(text)).
 			Help("use a milestone and a phase, such as “v0.4 P2”, or “–” if there is no phase")

@@ -2,6 +2,7 @@ package changes
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -31,8 +32,8 @@ type revision struct {
 	files map[string]string
 	// domains are the domains of both revisions, by their current names.
 	domains map[string]*corpus.Domain
-	// dated are the paths of the documents in domains that both manifests list, and that have a Since in the base.
-	dated []string
+	// dated are the documents of both revisions whose links have a direction, and that have a date in the base.
+	dated []*corpus.Document
 }
 
 // revisionsOf returns the base and the current revision.
@@ -46,14 +47,14 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	base.hasMoves = current.hasMoves
 	base.files = followDocuments(before, after)
 	current.files = base.files
-	for _, old := range before.Documents {
-		d := after.Document(old.Path)
-		isListed := old.Row.Dated() && after.Manifest.RowOf(old.Path) != nil
-		if d != nil && isListed && after.FolderOf(d) != "" {
-			base.dated = append(base.dated, d.Path)
+	for _, d := range after.Documents {
+		old := before.Document(cmp.Or(current.oldPaths[d.Path], d.Path))
+		hasDirection := after.FolderOf(d) != "" || d.Kind == corpus.KindGuide
+		if old != nil && hasDirection && before.DateOf(old.Path).Source != corpus.Undated {
+			base.dated = append(base.dated, old)
+			current.dated = append(current.dated, d)
 		}
 	}
-	current.dated = base.dated
 	base.domains = map[string]*corpus.Domain{}
 	current.domains = map[string]*corpus.Domain{}
 	for _, old := range before.Domains {
@@ -70,7 +71,7 @@ func describeChecks(r *revision) description {
 	d := description{
 		"baseline":           r.baselineEntries(),
 		"unchecked files":    r.uncheckedFiles(),
-		"manifest phases":    r.manifestPhases(),
+		"dates":              r.dates(),
 		"acknowledged links": r.acknowledgedLinks(),
 		"agent tools":        r.agentTools(),
 	}
@@ -221,13 +222,17 @@ func stem(name string) string {
 	return path.Base(name)
 }
 
-// manifestPhases lists the Since of each document, which decides which links are back-links.
-func (r *revision) manifestPhases() *watchedList {
-	list := &watchedList{added: "changes “Since” in the manifest: %s"}
-	m := r.corpus.Manifest
-	for _, row := range xslices.Map(r.dated, m.RowOf) {
-		text := row.Path + " now has " + cmp.Or(row.SinceText, "none")
-		list.add(text, text, diag.At(m.Document.File, row.NameSpan(), ""))
+// dates lists the date of each document, which decides which links are back-links.
+func (r *revision) dates() *watchedList {
+	list := &watchedList{added: "redates %s"}
+	for _, d := range r.dated {
+		date := r.corpus.DateOf(d.Path)
+		place := rules.AtFile(r.corpus, d.Path)
+		if date.File != nil {
+			place = diag.At(date.File, date.Span, "")
+		}
+		key := fmt.Sprint(cmp.Or(r.oldPaths[d.Path], d.Path), date.Since)
+		list.add(key, d.Path+": it now has "+cmp.Or(date.Text, "no date"), place)
 	}
 	return list
 }

@@ -31,6 +31,14 @@ var Checks = check.Catalog{
 			Corpus:   changeRedirectedCitation,
 		},
 		{
+			Name:     "change/undated-domain",
+			Summary:  "a new domain is in no phase of the roadmap, and has no “Since”",
+			Severity: diag.Error,
+			Tier:     diag.TierComparisons,
+			Stage:    check.StageMain, // so that it can withhold the back-links that the assumed date causes
+			Corpus:   changeUndatedDomain,
+		},
+		{
 			Name:     "change/weakened-check",
 			Summary:  "a change may make atelier check less than before",
 			Severity: diag.Warning,

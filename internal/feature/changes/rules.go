@@ -25,6 +25,20 @@ func changeRedirectedCitation(p *check.Pass) {
 	}
 }
 
+func changeUndatedDomain(p *check.Pass) {
+	if p.Base == nil {
+		return
+	}
+	for _, d := range matchDocuments(p.Base.Corpus, p.Corpus).added {
+		if date := p.Corpus.DateOf(d.Path); d.Kind == corpus.KindFirstPrinciples && date.Source == corpus.Assumed {
+			p.Report(diag.At(date.File, date.Span, d.Domain.Path).
+				Say("the new domain “%s” has no date, so the direction of its links is unknown", d.Domain.Name).
+				Help("name “%s/” in a phase of %s, or give it a “Since” in %s",
+					d.Domain.Path, p.Config.Roadmap, p.Config.Manifest))
+		}
+	}
+}
+
 // ruleInputs returns the parts of a corpus that rules depend on.
 func ruleInputs(c *corpus.Corpus, all []*check.Rule) []check.Input {
 	var inputs []check.Input
