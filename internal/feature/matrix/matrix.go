@@ -56,14 +56,14 @@ func Render(c *corpus.Corpus, name, path string) (text string, ok bool) {
 	case Principles:
 		return principles(c, path), true
 	case Domains:
-		return coverage(c, "Domain", collection(c, false)), true
+		return coverage(c, "Domain", collection(c, false), nil), true
 	case Languages:
-		return coverage(c, "Language", collection(c, true)), true
+		return coverage(c, "Language", collection(c, true), GuideLanguages(c)), true
 	}
 	return "", false
 }
 
-// Needs reports whether a hand-written page needs a block, because it would have rows in the file or on the site.
+// Needs reports whether a hand-written page needs a block, because it would have rows.
 func Needs(c *corpus.Corpus, name string) bool {
 	if name == Principles {
 		return len(GeneratedDomains(c)) > 0
@@ -80,7 +80,7 @@ func GeneratedDomains(c *corpus.Corpus) []*corpus.Domain {
 }
 
 // computedCells matches a run of cells that only have counts or core principles.
-var computedCells = regexp.MustCompile(`(\| *(\d+|none|C\d+(, C\d+)*)? *)+\|`)
+var computedCells = regexp.MustCompile(`(\| *(\d+|none|–|C\d+(, C\d+)*)? *)+\|`)
 
 // RowLabel returns a row without its computed cells: "| P1 Title | Reason |" for "| P1 Title | C1, C2 | Reason |".
 // Other lines don't change.
@@ -112,7 +112,7 @@ func IsLanguage(d *corpus.Domain) bool { return d.Collection == languagesFolder 
 const languagesFolder = "languages"
 
 // GuideLanguages returns a stand-in domain for each language that has only guides. Its principles are those that the
-// guides cite. Only the site shows these rows, because any edit of a guide could outdate them in a file.
+// guides cite. Only the site counts them, because any edit of a guide could outdate the counts in a file.
 func GuideLanguages(c *corpus.Corpus) []*corpus.Domain {
 	var out []*corpus.Domain
 	byName := map[string]*corpus.Domain{}
@@ -260,9 +260,10 @@ func reason(p *corpus.Principle) string {
 }
 
 // coverage returns a table with each domain's principles per core, and its unused cores. It counts nothing that can
-// change without a principle or a trace, because two branches could then outdate it together.
-func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
-	if len(domains) == 0 {
+// change without a principle or a trace, because two branches could then outdate it together. So the rows for
+// [GuideLanguages] only say that they have no principles.
+func coverage(c *corpus.Corpus, label string, domains, guideLanguages []*corpus.Domain) string {
+	if len(domains)+len(guideLanguages) == 0 {
 		return "\n\nNo " + strings.ToLower(label) + " has principles of its own.\n\n"
 	}
 	var b strings.Builder
@@ -289,6 +290,9 @@ func coverage(c *corpus.Corpus, label string, domains []*corpus.Domain) string {
 			}
 		}
 		fmt.Fprintf(&b, " %s |\n", cmp.Or(strings.Join(corpus.CoreIDs(untouched), ", "), "none"))
+	}
+	for _, d := range guideLanguages {
+		fmt.Fprintf(&b, "| %s | 0 |%s\n", parse.Escape(d.Short), strings.Repeat(" – |", len(cols)+1))
 	}
 	b.WriteByte('\n')
 	return b.String()

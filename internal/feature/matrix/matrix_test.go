@@ -134,8 +134,8 @@ func TestLanguageWithOnlyGuides(t *testing.T) {
 	files["languages/go.md"] = "# Go\n\nIt has a domain, and applies alpha P1.\n"
 	files["languages/nim/errors.md"] = "# Errors\n\nApply alpha P1.\n\n| Violation | Principle |\n|---|---|\n| Discard | alpha P1 |\n"
 	files["languages/nim/tasks.md"] = "# Tasks\n\nApply alpha P1 and alpha P2.\n"
-	if got := render(t, files, Languages); got != render(t, whole(), Languages) {
-		t.Errorf("guides change the block: %s", got)
+	if got := render(t, files, Languages); !strings.HasSuffix(got, "---|\n| go | 2 | 2 | 1 | 0 | C3 |\n| nim | 0 | – | – | – | – |\n\n") {
+		t.Errorf("want one row per language, without counts of citations: %s", got)
 	}
 	if got := GuideLanguages(load(t, files)); len(got) != 1 || got[0].Name != "nim" || len(got[0].Principles) != 2 {
 		t.Errorf("got %v, want only nim, with 2 principles", got)
