@@ -36,7 +36,7 @@ var catalog = []struct {
 		{Name: "markdown/front-matter", Severity: diag.Error, Heuristic: true, Corpus: markdownFrontMatter,
 			Summary: "the front matter is invalid"},
 		{Name: "markdown/malformed", Severity: diag.Warning, Document: markdownMalformed,
-			Summary: "text looks like a heading or bold text, but isn't"},
+			Summary: "text looks like a heading, bold text, or code, but isn't"},
 		// Other sites also take titles from their menus.
 		{Name: "markdown/missing-title", Severity: diag.Warning, Heuristic: true, Document: markdownMissingTitle,
 			Summary: "a document has no title, or more than one"},
