@@ -61,27 +61,63 @@ func (r *resolver) impliedScope(m *parse.Mention, inherited *scope) *scope {
 	return s
 }
 
-// scopeByTitle returns the domain of the only principle that has the title after a number, or nil. A title of one
-// word must not be the start of a phrase, as in "P1 Security incident".
+// scopeByTitle returns the domain of the only principle that has the title after a number, or nil.
 func (r *resolver) scopeByTitle(m *parse.Mention) *scope {
-	domains := r.c.called.byPrinciple
-	isTitle := func(text string) bool {
-		_, ok := domains[text]
-		return ok
-	}
-	text := ""
-	if cell := r.d.TitleCellOf(m); cell != nil {
-		text = cell.Prose.Text
-	} else if title := TitleAfter(m, isTitle); title != nil {
-		next := strings.TrimPrefix(m.Block.Prose.Text[title.Start+len(title.Text):], " ")
-		if strings.Contains(title.Text, " ") || !startsName(next, 0) {
-			text = title.Text
-		}
-	}
-	if d := domains[text]; d != nil && text != "" {
-		return &scope{domain: d}
+	title := r.knownTitleAfter(m)
+	if domains := r.c.called.byPrinciple[title]; len(domains) == 1 && title != "" {
+		return &scope{domain: domains[0]}
 	}
 	return nil
+}
+
+// knownTitleAfter returns the exact title of any principle that follows a number, or "". A title of one word must not
+// be the start of a phrase, as in "P1 Security incident".
+func (r *resolver) knownTitleAfter(m *parse.Mention) string {
+	isTitle := func(text string) bool { return r.c.called.byPrinciple[text] != nil }
+	if cell := r.d.TitleCellOf(m); cell != nil && isTitle(cell.Prose.Text) {
+		return cell.Prose.Text
+	}
+	if title := TitleAfter(m, isTitle); title != nil {
+		next := strings.TrimPrefix(m.Block.Prose.Text[title.Start+len(title.Text):], " ")
+		if strings.Contains(title.Text, " ") || !startsName(next, 0) {
+			return title.Text
+		}
+	}
+	return ""
+}
+
+// scopeInSentence reads "Billing owns P1 Amounts are Exact" in a document of another domain. Number and title must both
+// be those of a principle of billing, and the rest of the sentence must name billing. Otherwise, the result is nil.
+func (r *resolver) scopeInSentence(m *parse.Mention) *scope {
+	text, _, _ := following(m)
+	own := r.d.Domain.Principle(m.Number)
+	hasOwnTitle := own != nil && prefixFold(text, own.Title) > 0
+	if hasOwnTitle || !startsUpper(text) || m.EndsSentence() || r.d.listsTrace(m.Block) {
+		return nil
+	}
+	title := r.knownTitleAfter(m)
+	for _, d := range r.c.called.byPrinciple[title] {
+		if p := d.Principle(m.Number); p == nil || p.Title != title {
+			continue
+		}
+		rest := strings.ToLower(strings.ReplaceAll(Sentence(m), title, ""))
+		linked := r.adjacentDomain(m)
+		if hasName(rest, d.Short) || hasName(rest, d.Title()) || (linked != nil && linked.domain == d) {
+			return &scope{domain: d}
+		}
+	}
+	return nil
+}
+
+// hasName reports whether a lowercase text has a name as whole words, or as a folder of a path.
+func hasName(text, name string) bool {
+	name = strings.ToLower(name)
+	for at := range len(text) {
+		if strings.HasPrefix(text[at:], name) && startsName(text, at) && endsName(text, at+len(name)) {
+			return true
+		}
+	}
+	return false
 }
 
 // followsMilestone is true for the number in "Edge (v0.4, P1)", which may be a phase.

@@ -128,7 +128,7 @@ func TestCitationOrText(t *testing.T) {
 		"The P11 file rule, and C49.":                                  "P11 C49",
 		"Both P50 and C99 are text.":                                   "",
 		"The A's P99 is text.":                                         "",
-		"It follows a P99.":                                            "a P99",
+		"It follows a P99.":                                            "",
 		"Two P12 files, but P12 alone.":                                "P12",
 		"With priority P2, P2 applies.":                                "P2",
 		"P3 is listed, and P31 isn't.":                                 "P31",

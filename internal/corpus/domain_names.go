@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"slices"
 	"strings"
 )
 
@@ -8,8 +9,8 @@ import (
 type domainNames struct {
 	// byFolder has names and paths. In both maps, a nil value means that several domains have the key.
 	byFolder, byTitle map[string]*Domain
-	// byPrinciple has the exact titles of the principles. Its values can be nil too.
-	byPrinciple map[string]*Domain
+	// byPrinciple has the domains that have a principle, by its exact title, up to a limit.
+	byPrinciple map[string][]*Domain
 	// longest is the length of the longest name or title, in bytes, up to a limit. Paths don't count.
 	longest int
 }
@@ -25,7 +26,7 @@ func (c *Corpus) indexDomainNames() {
 	names := domainNames{
 		byFolder:    map[string]*Domain{},
 		byTitle:     map[string]*Domain{},
-		byPrinciple: map[string]*Domain{},
+		byPrinciple: map[string][]*Domain{},
 	}
 	add := func(index map[string]*Domain, key string, d *Domain) {
 		if other, isTaken := index[key]; isTaken && other != d {
@@ -41,7 +42,9 @@ func (c *Corpus) indexDomainNames() {
 		names.longest = max(names.longest, len(d.Name))
 		add(names.byTitle, nameKey(d.Title()), d)
 		for _, def := range d.First.Principles {
-			add(names.byPrinciple, def.Title, d)
+			if known := names.byPrinciple[def.Title]; len(known) < maxListLength && !slices.Contains(known, d) {
+				names.byPrinciple[def.Title] = append(known, d)
+			}
 		}
 		names.longest = max(names.longest, len(strings.ReplaceAll(d.Title(), "/", " / ")))
 	}

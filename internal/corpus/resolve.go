@@ -221,8 +221,8 @@ func (r *resolver) mention(m *parse.Mention) *Reference {
 	return nil
 }
 
-// strict reports whether a number must be a citation, even if it is undefined. That is true if a
-// known title follows, or if the number isn't in free prose, where "P99" may be a percentile.
+// strict reports whether a known title follows a number, or whether the number is in a place for citations,
+// such as a header.
 func (r *resolver) strict(m *parse.Mention, titles []title) bool {
 	if c := claim(m, titles); c != nil && c.Of != 0 {
 		return true
@@ -279,8 +279,12 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 	if r.notCitation(m) {
 		return nil
 	}
-	if r.d.Domain == nil && (s == nil || (s.name == "" && !s.byPath)) {
+	switch {
+	case s != nil && (s.name != "" || s.byPath):
+	case r.d.Domain == nil:
 		s = r.impliedScope(m, s)
+	default:
+		s = cmp.Or(r.scopeInSentence(m), s)
 	}
 	ref := &Reference{Kind: ToPrinciple, scope: s}
 	domain := r.d.Domain
@@ -295,7 +299,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 			ref.Text = m.Block.Prose.Text[s.start:m.End]
 		}
 		if domain == nil {
-			if !citedInProse(m, s) {
+			if !r.citesUndefined(m, s) {
 				return nil
 			}
 			ref.Path = s.path
@@ -319,7 +323,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 		return ref
 	}
 	isKnown := ref.Alternative != nil || r.c.Retired(domain, m.Number) != nil
-	if !isKnown && !citedInProse(m, s) && !r.strict(m, domain.First.titles) {
+	if !isKnown && !r.citesUndefined(m, s) {
 		return nil
 	}
 	ref.Status = Dangling
@@ -344,7 +348,7 @@ func (r *resolver) core(m *parse.Mention) *Reference {
 		ref.Anchor = core.Anchor()
 		return ref
 	}
-	cited := (r.d.Kind != KindPage || r.d.CitesPrinciples()) && citedInProse(m, nil)
+	cited := (r.d.Kind != KindPage || r.d.CitesPrinciples()) && m.Number <= maxProseNumber
 	if !cited && !r.strict(m, r.c.Core.titles) {
 		return nil
 	}

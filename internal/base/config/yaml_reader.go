@@ -100,14 +100,13 @@ func (r *reader) each(n ast.Node, read func(ast.Node)) {
 	}
 }
 
+// texts appends a text, or a list of texts.
 func (r *reader) texts(n ast.Node, what string, to *[]string) {
-	var out []string
 	r.each(n, func(n ast.Node) {
 		if text, ok := r.text(n, "an entry of "+what); ok {
-			out = append(out, text)
+			*to = append(*to, text)
 		}
 	})
-	*to = out
 }
 
 // positive reads a whole number above zero.

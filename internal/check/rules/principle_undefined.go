@@ -46,7 +46,7 @@ func (b *definitionSet) undefined(ref *corpus.Reference) *diag.Diagnostic {
 	}
 	citingRoles := []corpus.Role{corpus.InHeader, corpus.InHeading, corpus.InTrace, corpus.InViolation}
 	mayBeText := !ref.IsQualified() && !slices.Contains(citingRoles, ref.Role)
-	if mayBeText || ref.Role == corpus.InHeading { // such as "P99 Latency"
+	if mayBeText || ref.Role == corpus.InHeading { // such as "P12 Files"
 		d.Hint += orNotCitation
 	}
 	if mayBeText && !ref.From.CitesPrinciples() {
