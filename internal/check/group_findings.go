@@ -6,6 +6,7 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/corpus"
 )
 
 // Grouped merges each group of findings into one finding with related locations, for display.
@@ -32,6 +33,13 @@ func (out Result) Grouped() Result {
 		}
 	}
 	return joined
+}
+
+// CountMistakes returns how many findings a report would show for these: one per group, and no follow-ups. It is the
+// unit in which all commands count a baseline, although the file has an entry for each place.
+func CountMistakes(c *corpus.Corpus, findings []*diag.Diagnostic) int {
+	shown := withhold(c, findings, nil)
+	return len(Result{Diagnostics: shown, Fingerprints: make([]string, len(shown))}.Grouped().Diagnostics)
 }
 
 // primaryFinding returns the finding at which a group is shown: the first in the file with the

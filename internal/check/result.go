@@ -2,6 +2,7 @@ package check
 
 import (
 	"atelier/internal/base/diag"
+	"atelier/internal/base/xslices"
 )
 
 // A Result contains the findings of a check, with the configuration and suppressions applied.
@@ -39,6 +40,11 @@ func (out Result) Filter(keep func(i int) bool) Result {
 		}
 	}
 	return kept
+}
+
+// Accepted returns the findings that the baseline accepts.
+func (out Result) Accepted() []*diag.Diagnostic {
+	return xslices.Filter(out.Diagnostics, func(d *diag.Diagnostic) bool { return out.Baselined[d] })
 }
 
 // IsErrorOrWarning reports whether a finding is an error or a warning.

@@ -40,8 +40,8 @@ func (s *Snapshot) baseline() (*check.Baseline, error) {
 // path, and [RewriteOutput] writes it.
 type BaselineUpdate struct {
 	source.Change
-	// Entries is the number of accepted findings after the change.
-	Entries int
+	// Findings is the number of accepted findings after the change, as the next check will count them.
+	Findings int
 	// NotVerified says which checks are off. See [report.Verification].
 	NotVerified []string
 	// Rejected are the errors that say so. A baseline never accepts them.
@@ -68,13 +68,16 @@ func (s *Snapshot) AcceptFindings(ctx context.Context) (*BaselineUpdate, error) 
 	accepted := xslices.Filter(result.Diagnostics, func(d *diag.Diagnostic) bool {
 		return check.IsErrorOrWarning(d) && !meansUnchecked(d) && !d.Planned
 	})
-	update, err := s.updateBaseline(check.NewBaseline(s.corpus, accepted))
+	update, err := s.updateBaseline(ctx, check.NewBaseline(s.corpus, accepted))
+	if err != nil {
+		return nil, err
+	}
 	findings := report.New(s.corpus, rules, result)
 	update.NotVerified = report.Verify(findings).NotVerified
 	update.Rejected = xslices.Filter(findings.Diagnostics, func(d *diag.Diagnostic) bool {
 		return d.Severity == diag.Error && meansUnchecked(d)
 	})
-	return update, err
+	return update, nil
 }
 
 // PruneBaseline returns the baseline without its stale entries, or nil if all entries are needed.
@@ -93,12 +96,21 @@ func (s *Snapshot) PruneBaseline(ctx context.Context) (*BaselineUpdate, error) {
 	if len(pruned.Entries) == len(baseline.Entries) {
 		return nil, nil
 	}
-	return s.updateBaseline(pruned)
+	return s.updateBaseline(ctx, pruned)
 }
 
-func (s *Snapshot) updateBaseline(b *check.Baseline) (*BaselineUpdate, error) {
+func (s *Snapshot) updateBaseline(ctx context.Context, b *check.Baseline) (*BaselineUpdate, error) {
+	change, err := s.baselineChange(b)
+	if err != nil {
+		return nil, err
+	}
+	b.File = source.NewFile(change.Path, change.New)
+	result, err := s.runRules(ctx, check.Options{Baseline: b, Shown: check.NoneShown})
+	return &BaselineUpdate{Change: change, Findings: check.CountMistakes(s.corpus, result.Accepted())}, err
+}
+
+func (s *Snapshot) baselineChange(b *check.Baseline) (source.Change, error) {
 	content, err := b.Encode()
 	name := cmp.Or(s.workspace.options.BaselineFile, check.BaselineFile)
-	change := source.Change{Path: name, Old: s.baselineFile.content, New: content}
-	return &BaselineUpdate{Change: change, Entries: len(b.Entries)}, err
+	return source.Change{Path: name, Old: s.baselineFile.content, New: content}, err
 }

@@ -107,8 +107,8 @@ func (s *Snapshot) carryBaseline(ctx context.Context, before *Snapshot, plan *re
 	if !changed {
 		return nil, nil
 	}
-	update, err := s.updateBaseline(baseline)
-	return []source.Change{update.Change}, err
+	change, err := s.baselineChange(baseline)
+	return []source.Change{change}, err
 }
 
 type findingGroup struct{ rule, path string }

@@ -45,6 +45,7 @@ func Verify(f *Findings) Verification {
 		v.assumedDates()
 		v.numbersWithoutDomain()
 		v.unlinkedNumbers()
+		v.unregisteredIDs()
 		v.lostDomains()
 		if hidden := f.Corpus.HiddenRoadmaps(); len(hidden) > 0 {
 			v.add("the roadmap "+someOf(hidden)+", because it is in a hidden folder",
@@ -292,6 +293,22 @@ func (v *verifier) unlinkedNumbers() {
 	if count > 0 {
 		v.add(plaintext.Count(count, "number")+" without a known domain or phase, such as "+first,
 			"name a written domain before a principle, add a roadmap for a phase, or list the phrase in “notCitations”")
+	}
+}
+
+// unregisteredIDs names the ids that atelier knows by their prefix, if it reads no register for them.
+func (v *verifier) unregisteredIDs() {
+	examples := map[string]string{} // by prefix
+	for _, d := range v.documents() {
+		for _, ref := range d.References {
+			if ref.Kind == corpus.ToID && ref.Status == corpus.Unregistered && !ref.Generated {
+				examples[ref.Mention.Prefix] = cmp.Or(examples[ref.Mention.Prefix], ref.Text)
+			}
+		}
+	}
+	if len(examples) > 0 {
+		v.add("ids such as "+plaintext.List(slices.Sorted(maps.Values(examples)), "and")+", which have no register",
+			"list them in the roadmap or in review/, in a table whose first column is Decision, Requirement, or Idea")
 	}
 }
 

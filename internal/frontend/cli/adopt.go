@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
 	"atelier/internal/check/report"
 	"atelier/internal/workspace"
@@ -70,11 +71,14 @@ func (o *adoptOptions) run(ctx context.Context, _ []string) error {
 	if err != nil {
 		return err
 	}
-	if baseline.Entries > 0 {
+	if baseline.Findings > 0 {
 		files = append(files, baseline.Change)
 	}
 	if err := o.apply(s.Workspace(), append(files, s.IgnoreSite()...)); err != nil {
 		return err
+	}
+	if baseline.Findings > 0 {
+		o.note("the baseline accepts %s", plaintext.Count(baseline.Findings, "finding"))
 	}
 	o.firstSteps(len(found.Diagnostics) > 0, after.Corpus().HasDomains())
 	o.noteUnchecked(baseline)

@@ -120,7 +120,7 @@ func (o *baselineOptions) save(s *workspace.Snapshot, update *workspace.Baseline
 	if err != nil {
 		return err
 	}
-	o.note("%s accepts %s", update.Path, plaintext.Count(update.Entries, "finding"))
+	o.note("%s accepts %s", update.Path, plaintext.Count(update.Findings, "finding"))
 	o.noteUnchecked(update)
 	return nil
 }
