@@ -17,6 +17,7 @@ import (
 	"atelier/internal/corpus/filetree"
 	"atelier/internal/feature/agentfiles"
 	"atelier/internal/feature/changes"
+	"atelier/internal/feature/review"
 )
 
 // AtRevision loads the corpus at a git revision. It uses the configuration of s, so that the two can
@@ -42,12 +43,12 @@ func (s *Snapshot) AtRevision(ctx context.Context, rev string) (*Snapshot, error
 	return old, err
 }
 
-// ChangedFiles returns the paths of the files that changed since the last common commit of HEAD and a
-// revision, including uncommitted changes. They are relative to the top of the repository.
+// ChangeSince returns the files and lines that changed since the last common commit of HEAD and a
+// revision, including uncommitted changes. The paths are relative to the top of the repository.
 //
 // If the corpus is a submodule or a second checkout in the repository of the current folder, they are the files of
 // that outer repository, without the corpus.
-func (s *Snapshot) ChangedFiles(ctx context.Context, rev string) ([]string, error) {
+func (s *Snapshot) ChangeSince(ctx context.Context, rev string) (*review.Change, error) {
 	dir := s.workspace.dir
 	outer, _ := RepositoryOf(".")
 	inner, _ := RepositoryOf(dir)
@@ -61,7 +62,16 @@ func (s *Snapshot) ChangedFiles(ctx context.Context, rev string) ([]string, erro
 		return nil, err
 	}
 	paths, err := repository.ChangedFiles(ctx, commit)
-	return xslices.Filter(paths, func(name string) bool { return !isNested || !filetree.InFolder(name, nested) }), err
+	if err != nil {
+		return nil, err
+	}
+	paths = xslices.Filter(paths, func(name string) bool { return !isNested || !filetree.InFolder(name, nested) })
+	lines, err := repository.ChangedLines(ctx, commit)
+	if err != nil {
+		s.workspace.options.Warnf("only the paths suggest domains, because the changed lines can't be read: %v; "+
+			"in a partial clone, run git diff %s first", err, commit)
+	}
+	return review.NewChange(paths, lines), nil
 }
 
 // ChangesFrom compares s with a result of [Snapshot.AtRevision]. The diff covers the documents, the files that they

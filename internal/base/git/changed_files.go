@@ -2,7 +2,10 @@ package git
 
 import (
 	"context"
+	"fmt"
+	"io"
 	"slices"
+	"strings"
 )
 
 // ChangedFiles returns the sorted paths of the files in which the working tree differs from a commit,
@@ -21,6 +24,50 @@ func (r *Repository) ChangedFiles(ctx context.Context, commit string) ([]string,
 	paths := append(splitNames(string(out)), untracked...)
 	slices.Sort(paths)
 	return slices.Compact(paths), nil
+}
+
+// maxDiffSize is how many bytes of a diff [Repository.ChangedLines] reads.
+const maxDiffSize = 8 << 20
+
+// ChangedLines returns the lines that the working tree adds to a commit or removes from it, by the paths of
+// [Repository.ChangedFiles]. It leaves out untracked files, binary files, files above 1 MiB, and the rest of a diff
+// after [maxDiffSize]. git runs no filter, external diff, or text conversion, and fetches nothing for a partial clone.
+func (r *Repository) ChangedLines(ctx context.Context, commit string) (map[string][]string, error) {
+	command := r.withoutFilters(ctx).command(ctx, "-c", "core.bigFileThreshold=1m", "-c", "protocol.allow=never",
+		"diff", "--unified=0", "--no-ext-diff", "--no-textconv", "--no-color", "--no-prefix", "--no-renames",
+		"--no-relative", "--ignore-submodules=all", commit, "--")
+	out, err := command.StdoutPipe()
+	if err == nil {
+		err = command.Start()
+	}
+	if err != nil {
+		return nil, err
+	}
+	diff, _ := io.ReadAll(io.LimitReader(out, maxDiffSize)) // Wait reports a failure
+	_ = out.Close()                                         // this ends git if the diff is longer
+	if err := command.Wait(); err != nil && len(diff) < maxDiffSize {
+		return nil, fmt.Errorf("git diff: %w", err)
+	}
+	return parseChangedLines(string(diff)), nil
+}
+
+// parseChangedLines reads a diff without prefixes and renames, in which each header has the same path twice.
+func parseChangedLines(diff string) map[string][]string {
+	lines := map[string][]string{}
+	name := ""
+	inHunk := false
+	for line := range strings.Lines(diff) {
+		switch names, isHeader := strings.CutPrefix(line, "diff --git "); {
+		case isHeader:
+			name = strings.Join(ParseNameList(names[len(names)/2:]), "")
+			inHunk = false
+		case line[0] == '@':
+			inHunk = true
+		case inHunk && (line[0] == '+' || line[0] == '-'):
+			lines[name] = append(lines[name], strings.TrimRight(line[1:], "\r\n"))
+		}
+	}
+	return lines
 }
 
 // ChangedBetween is like [Repository.ChangedFiles], for two commits.

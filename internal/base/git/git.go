@@ -109,11 +109,16 @@ func (r *Repository) run(ctx context.Context, args ...string) ([]byte, error) {
 	return r.pipe(ctx, nil, args...)
 }
 
-// pipe is like run, with input for the command.
-func (r *Repository) pipe(ctx context.Context, input io.Reader, args ...string) ([]byte, error) {
+func (r *Repository) command(ctx context.Context, args ...string) *exec.Cmd {
 	command := exec.CommandContext(ctx, "git", slices.Concat(safeOptions, r.options, args)...)
 	command.Dir = r.dir
 	command.Env = r.env
+	return command
+}
+
+// pipe is like run, with input for the command.
+func (r *Repository) pipe(ctx context.Context, input io.Reader, args ...string) ([]byte, error) {
+	command := r.command(ctx, args...)
 	var stdout, stderr bytes.Buffer
 	command.Stdin = input
 	command.Stdout = &stdout

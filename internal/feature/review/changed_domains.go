@@ -1,53 +1,163 @@
 package review
 
 import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
 	"atelier/internal/base/config"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 )
 
-// A Change is a set of changed files. Generated, vendored, and lock files never count.
+// A Change is a set of changed files, with their changed lines if these are known.
 type Change struct {
-	// reviewed are all files that count, and sources are those that a domain without paths applies to.
-	reviewed, sources []string
+	// written are the files that people write, and skipped are the others. See [skippedFiles].
+	written, skipped []string
+	// sources are the written files that a domain without paths applies to.
+	sources []string
+	// lines has the path of each source without its extension, and its changed lines.
+	lines []string
 }
 
-// NewChange returns the change to some files. Their paths are relative to the root of the repository.
-func NewChange(paths []string) *Change {
-	reviewed := xslices.Filter(unique(paths), func(path string) bool { return !config.Match(unreviewedFiles, path) })
-	sources := xslices.Filter(reviewed, func(path string) bool { return !config.Match(nonSourceFiles, path) })
-	return &Change{reviewed, sources}
+const (
+	// maxSuggested is the number of domains without paths that a change opens.
+	maxSuggested = 3
+	// maxReasons is the number of files or words with which a domain says why it is open.
+	maxReasons = 3
+	// longLine is the length of a line that is probably data, in bytes.
+	longLine = 300
+)
+
+// NewChange returns the change to some files. Their paths are relative to the root of the repository. lines has the
+// added and removed lines by path, and may be nil.
+func NewChange(paths []string, lines map[string][]string) *Change {
+	c := &Change{}
+	for _, name := range unique(paths) {
+		if isSkipped(name) {
+			c.skipped = append(c.skipped, name)
+			continue
+		}
+		c.written = append(c.written, name)
+		if !config.Match(nonSourceFiles, name) || config.Match(sourceTextFiles, name) {
+			c.sources = append(c.sources, name)
+			c.lines = append(c.lines, strings.TrimSuffix(name, path.Ext(name)))
+			c.lines = append(c.lines, xslices.Filter(lines[name], func(l string) bool { return len(l) < longLine })...)
+		}
+	}
+	return c
 }
 
-// filesIn returns the changed files in a scope. See [corpus.Corpus.Scope].
+// filesIn returns the changed files in a scope. See [corpus.Corpus.Scope]. A glob gets skipped files only if it asks
+// for them: "**/*.lock" and "vendor/**" do, but "**/*.go" doesn't.
 func (c *Change) filesIn(globs []string) []string {
 	if len(globs) == 0 {
 		return c.sources
 	}
-	return xslices.Filter(c.reviewed, func(path string) bool { return config.Match(globs, path) })
+	matching := func(names, globs []string) []string {
+		return xslices.Filter(names, func(name string) bool { return config.Match(globs, name) })
+	}
+	return append(matching(c.written, globs), matching(c.skipped, xslices.Filter(globs, isSkipped))...)
 }
 
-// unreviewedFiles are written by programs, or come from elsewhere.
-var unreviewedFiles = []string{
-	"**/{vendor,node_modules,third_party,thirdparty,dist,__snapshots__,locale,locales,i18n,translations,lang}/**",
-	"**/*.{lock,snap,svg,map,sum,po,pot,csv,ipynb,patch,diff}",
-	"**/*.min.{js,css}",
-	"**/*{.pb,.gen,_gen,_generated,.generated}.*",
+// arrange orders the domains that apply to a change, and marks those that aren't open as General. The domains with
+// paths come first. The core has no principles to suggest, so it comes last.
+func (c *Change) arrange(domains []*Domain) []*Domain {
+	var byPaths, byWords, last []*Domain
+	for _, d := range domains {
+		switch {
+		case len(d.Paths) > 0:
+			byPaths = append(byPaths, d)
+		case len(d.Principles) > 0:
+			byWords = append(byWords, d)
+		default:
+			last = append(last, d)
+		}
+	}
+	rankDomains(byWords, c.lines)
+	for i, d := range slices.Concat(byWords, last) {
+		if len(byWords) > maxSuggested && (i >= maxSuggested || len(d.Words) == 0) {
+			d.General = true
+			d.Words = nil
+		}
+	}
+	return slices.Concat(byPaths, byWords, last)
+}
+
+// reason returns a line of Markdown that says why a change has the domain, or "" without a change.
+func (d *Domain) reason() string {
+	switch {
+	case d.Files == nil:
+		return ""
+	case len(d.Paths) > 0:
+		return "Applies to " + someFiles(d.Files) + "."
+	case len(d.Words) > 0:
+		return "A suggestion, from words in the change: " + plaintext.Shorten(strings.Join(d.Words, ", "), 100) + "."
+	}
+	return "Applies to all code."
+}
+
+// someFiles lists the first of some paths in Markdown, and counts the others.
+func someFiles(paths []string) string {
+	names := xslices.Map(paths[:min(len(paths), maxReasons)], func(name string) string {
+		return codeSpan(plaintext.Shorten(name, longLine))
+	})
+	if others := len(paths) - len(names); others > 0 {
+		names = append(names, fmt.Sprint(others, " more"))
+	}
+	return plaintext.List(names, "and")
+}
+
+// Notes returns sentences in Markdown that say which changed files and which violations the checklist leaves out.
+func (l *Checklist) Notes() (notes []string) {
+	if l.Change == nil {
+		return nil
+	}
+	covered := map[string]bool{}
+	for _, d := range l.Domains {
+		for _, name := range d.Files {
+			covered[name] = true
+		}
+	}
+	isLeftOut := func(name string) bool { return !covered[name] }
+	if files := xslices.Filter(l.Change.skipped, isLeftOut); len(files) > 0 {
+		notes = append(notes, fmt.Sprintf("Skipped %s as generated, vendored, or locked: %s.",
+			plaintext.Count(len(files), "file"), someFiles(files)))
+	}
+	if files := xslices.Filter(l.Change.written, isLeftOut); len(files) > 0 && len(l.Domains) > 0 {
+		notes = append(notes, "No domain in this list applies to "+someFiles(files)+".")
+	}
+	if general := xslices.Filter(l.Domains, func(d *Domain) bool { return d.General }); len(general) > 0 {
+		notes = append(notes, "This list leaves out the violations of "+plaintext.Count(len(general), "domain")+
+			" for all code. To see them, add `--domain NAME`.")
+	}
+	return notes
+}
+
+func isSkipped(name string) bool { return config.Match(skippedFiles, name) }
+
+// skippedFiles are clearly generated, vendored, or locked. If a person may have written a file, don't list it.
+var skippedFiles = []string{
+	"**/{vendor,node_modules,third_party,thirdparty,dist,generated,__generated__,__snapshots__}/**",
+	"**/*.{lock,lockb,lockfile,snap,js.map,css.map,min.js,min.css}",
+	"**/*{.pb,.gen,_generated,.generated}.*",
 	"**/*_pb2*.py*",
-	"**/{package-lock.json,pnpm-lock.yaml,npm-shrinkwrap.json,go.work.sum,gradlew,gradlew.bat,mvnw}",
-	"**/{db/schema.rb,structure.sql,schema.rs}",
-	"**/{proto,protobuf,generated,__generated__}/**/*.{ts,js,py}",
-	"**/{down,*.down,*_down}.sql",
-	"**/{CHANGELOG,ChangeLog,CHANGES,HISTORY}*",
+	"**/{go.sum,go.work.sum,package-lock.json,pnpm-lock.yaml,npm-shrinkwrap.json}",
+	"**/{packages.lock.json,.terraform.lock.hcl,Package.resolved,pylock.toml}",
+	"**/{db/schema.rb,db/structure.sql,gradlew,gradlew.bat,mvnw}",
 	"**/.atelier/rules/**",
 	"**/{.atelier/agents.json,.atelier-baseline.json,atelier-review/SKILL.md,atelier-*.instructions.md,atelier-*.mdc}",
-	"**/{packages.lock.json,.terraform.lock.hcl,Package.resolved,*.lockfile,*.lockb,pylock.toml}",
 }
 
 // nonSourceFiles are documents, metadata, and binary files. All others are source files, so that no
 // language is left out.
 var nonSourceFiles = []string{
 	"**/*.{md,mdx,markdown,mdc,rst,adoc,txt}",
-	"**/{LICENSE,LICENSE-*,COPYING,NOTICE,AUTHORS,README,CODEOWNERS}",
+	"**/{LICENSE,LICENSE-*,COPYING,NOTICE,AUTHORS,README,CODEOWNERS,CHANGELOG,ChangeLog,CHANGES,HISTORY}",
 	"**/{.*ignore,.gitattributes,.editorconfig,.mailmap,atelier.yaml}",
-	"**/*.{png,jpg,jpeg,gif,webp,avif,ico,pdf,woff,woff2,ttf,otf,mp3,mp4,webm,zip,gz}",
+	"**/*.{png,jpg,jpeg,gif,svg,webp,avif,ico,pdf,woff,woff2,ttf,otf,mp3,mp4,webm,zip,gz}",
 }
+
+// sourceTextFiles are the exceptions to [nonSourceFiles].
+var sourceTextFiles = []string{"**/{CMakeLists,requirements*}.txt"}

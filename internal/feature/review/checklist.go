@@ -1,7 +1,6 @@
 package review
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +14,7 @@ import (
 // principles that the checklist includes.
 type Checklist struct {
 	// Domains are in the order of the corpus, followed by [corpus.Corpus.CoreDomain] if that has violations.
-	// For a change, the general ones come last.
+	// For a change, those whose paths match come first, then the suggested ones, and then the general ones.
 	Domains []*Domain
 	// Change is the change that the checklist is for, or nil.
 	Change *Change
@@ -30,8 +29,10 @@ type Domain struct {
 	Paths []string
 	// Files are the changed files that it applies to, or nil if the checklist isn't for a change.
 	Files []string
-	// General means that the domain is included only because it applies to all code. Most changes have nothing
-	// to do with it, so its violations are left out.
+	// Words are up to three words of the change that suggest the domain, as its documents spell them.
+	Words []string
+	// General means that the domain is included only because it applies to all code. Its violations are left out.
+	// The other domains are open. If there are any, the general ones are folded.
 	General    bool
 	Principles []*Principle
 	// Other has the violations in its documents that breach none of the checklist's principles.
@@ -92,6 +93,36 @@ func (l *Checklist) Principles() []*Principle {
 		all = append(all, d.Principles...)
 	}
 	return all
+}
+
+// split returns the domains whose checkboxes are shown, and the folded ones.
+func (l *Checklist) split() (shown, folded []*Domain) {
+	if first := slices.IndexFunc(l.Domains, func(d *Domain) bool { return d.General }); first > 0 {
+		return l.Domains[:first], l.Domains[first:]
+	}
+	return l.Domains, nil
+}
+
+// violations returns the violations of all domains.
+func (l *Checklist) violations() (all []*Violation) {
+	for _, d := range l.Domains {
+		all = append(all, d.Other.Violations...)
+		for _, p := range d.Principles {
+			all = append(all, p.Violations...)
+		}
+	}
+	return all
+}
+
+// Documents returns the documents that the principles and violations come from, each once.
+func (l *Checklist) Documents() []*corpus.Document {
+	documents := xslices.Map(l.Principles(), func(p *Principle) *corpus.Document { return p.Document })
+	for _, v := range l.violations() {
+		for _, row := range v.Rows {
+			documents = append(documents, row.Document)
+		}
+	}
+	return unique(documents)
 }
 
 // A selection is a [Filter] with resolved names. An empty set allows everything.
@@ -160,19 +191,13 @@ func (chosen selection) includes(c *corpus.Corpus, v *Violation) bool {
 func (s *RuleSet) checklist(chosen selection) *Checklist {
 	violations := xslices.Filter(s.Violations, func(v *Violation) bool { return chosen.includes(s.Corpus, v) })
 	domains := s.chooseDomains(chosen, violations)
-	s.distribute(violations, domains, chosen)
-
-	var specific, general []*Domain
-	for _, d := range domains {
-		switch {
-		case len(d.Principles) == 0 && len(d.Other.Violations) == 0:
-		case d.General:
-			general = append(general, d)
-		default:
-			specific = append(specific, d)
-		}
+	isNarrowed := len(chosen.domains)+len(chosen.principles)+len(chosen.documents) > 0
+	if chosen.change != nil && !isNarrowed {
+		domains = chosen.change.arrange(domains)
 	}
-	return &Checklist{Domains: append(specific, general...), Change: chosen.change}
+	s.distribute(violations, domains, chosen)
+	isEmpty := func(d *Domain) bool { return len(d.Principles) == 0 && len(d.Other.Violations) == 0 }
+	return &Checklist{Domains: slices.DeleteFunc(domains, isEmpty), Change: chosen.change}
 }
 
 // chooseDomains returns the chosen domains with their principles, but without violations or waivers.
@@ -184,7 +209,6 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 			breached[p] = true
 		}
 	}
-	isNarrowed := len(chosen.domains)+len(chosen.principles)+len(chosen.documents) > 0
 	var domains []*Domain
 	for _, d := range append(slices.Clip(s.Corpus.Domains), s.Corpus.CoreDomain()) {
 		if d == nil || !allows(chosen.domains, d) {
@@ -201,7 +225,6 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 		}
 		if chosen.change != nil {
 			section.Files = chosen.change.filesIn(section.Paths)
-			section.General = len(section.Paths) == 0 && !isNarrowed
 			if len(section.Files) == 0 {
 				continue
 			}
@@ -232,7 +255,10 @@ func (s *RuleSet) distribute(violations []*Violation, domains []*Domain, chosen 
 	for _, v := range violations {
 		at := byDomain[v.Domain]
 		for _, p := range slices.Backward(slices.Concat(v.Principles, v.Secondary)) {
-			at = cmp.Or(byPrinciple[p], at)
+			next := byPrinciple[p]
+			if next.domain != nil && (!next.domain.General || at.domain == nil || at.domain.General) {
+				at = next // an open domain keeps it from a general one
+			}
 		}
 		byViolation[v] = at
 		if at.domain != nil && !at.domain.General {

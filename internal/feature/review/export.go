@@ -3,7 +3,6 @@ package review
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"atelier/internal/base/repourl"
@@ -25,15 +24,16 @@ type Export struct {
 	Page string
 }
 
-// PageOnSite returns the URL of the checklist page of the site at a URL, with the domains of this list chosen.
+// PageOnSite returns the URL of the checklist page of the site at a URL, with the domains chosen that aren't folded.
 func (l *Checklist) PageOnSite(c *corpus.Corpus, site string) string {
-	domains := xslices.Map(l.Domains, func(d *Domain) *corpus.Domain { return d.Domain })
+	shown, _ := l.split()
+	domains := xslices.Map(shown, func(d *Domain) *corpus.Domain { return d.Domain })
 	return strings.TrimSuffix(site, "/") + "/" + routes.ChecklistLink(c, "", domains)
 }
 
 // pageLink returns a paragraph with the link to the site, after a blank line, or "".
 func (e Export) pageLink() string {
-	if e.Page == "" {
+	if e.Page == "" || len(e.Domains) == 0 {
 		return ""
 	}
 	url := strings.NewReplacer("(", "%28", ")", "%29").Replace(e.Page)
@@ -91,15 +91,6 @@ func (l *Checklist) WhyEmpty() string {
 		return "No principle applies, because the change has no source file."
 	}
 	return "No principle applies to the changed files."
-}
-
-// WhyIncomplete returns a sentence that says which violations the checklist leaves out, or "".
-func (l *Checklist) WhyIncomplete() string {
-	if !slices.ContainsFunc(l.Domains, func(d *Domain) bool { return d.General }) {
-		return ""
-	}
-	return "This list leaves out the violations of domains without `paths`. " +
-		"To see them, add `--domain NAME`, or give the domain `paths`."
 }
 
 // SiteLinks links to the pages of the site at a URL.

@@ -21,6 +21,7 @@ type (
 		Name       string          `json:"name"`
 		Title      string          `json:"title"`
 		Files      []string        `json:"files,omitempty"`
+		Words      []string        `json:"words,omitempty"`
 		General    bool            `json:"general,omitempty"`
 		Principles []jsonPrinciple `json:"principles"`
 		Violations []jsonViolation `json:"violations,omitempty"`
@@ -63,6 +64,7 @@ func (e Export) jsonDomain(d *Domain) jsonDomain {
 		Name:       d.Key,
 		Title:      d.Title,
 		Files:      d.Files,
+		Words:      d.Words,
 		General:    d.General,
 		Principles: xslices.Map(d.Principles, e.jsonPrinciple),
 		Violations: xslices.Map(d.Other.Violations, newJSONViolation),
@@ -108,7 +110,11 @@ func (e Export) writeCSV(w io.Writer) error {
 	rows := [][]string{
 		{"domain", "principle", "title", "lead", "link", "id", "violation", "source", "exceptions"},
 	}
+	if e.Change != nil {
+		rows[0] = append(rows[0], "why")
+	}
 	for _, d := range e.Domains {
+		first := len(rows)
 		for _, p := range d.Principles {
 			// Each violation repeats these cells, so their length is limited.
 			title := plaintext.Shorten(p.Title, 300)
@@ -121,6 +127,11 @@ func (e Export) writeCSV(w io.Writer) error {
 			rows = append(rows, p.csvRows(start)...)
 		}
 		rows = append(rows, d.Other.csvRows([]string{d.Key, "", "", "", ""})...)
+		if reason := d.reason(); reason != "" {
+			for i := first; i < len(rows); i++ {
+				rows[i] = append(rows[i], reason)
+			}
+		}
 	}
 	out := csv.NewWriter(w)
 	out.UseCRLF = true // RFC 4180

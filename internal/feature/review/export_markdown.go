@@ -2,7 +2,6 @@ package review
 
 import (
 	"fmt"
-	"slices"
 	"sort"
 	"strings"
 
@@ -18,9 +17,6 @@ const (
 		"Each line is a summary, so follow its link for the whole rule."
 	// aboutViolations follows the introduction. Without it, a reader could take a violation for advice.
 	aboutViolations = " The bullets below a principle are mistakes to look for."
-
-	// maxUnfolded is the number of general principles up to which a checklist shows them like the others.
-	maxUnfolded = 20
 )
 
 // summary returns the title of a principle, a link, and its lead.
@@ -74,46 +70,21 @@ func (m markup) waiver(w Waiver) string {
 	return sentence + ": " + m.text(w.Reason)
 }
 
-// split returns the domains to show, and the general ones if they would bury the others.
-func (l *Checklist) split() (shown []*Domain, folded *Checklist) {
-	first := slices.IndexFunc(l.Domains, func(d *Domain) bool { return d.General })
-	if first > 0 {
-		general := &Checklist{Domains: l.Domains[first:]}
-		if len(general.Principles()) > maxUnfolded {
-			return l.Domains[:first], general
-		}
-	}
-	return l.Domains, nil
-}
-
-// violationCount returns the number of violations in the checklist.
-func (l *Checklist) violationCount() int {
-	n := 0
-	for _, d := range l.Domains {
-		n += len(d.Other.Violations)
-		for _, p := range d.Principles {
-			n += len(p.Violations)
-		}
-	}
-	return n
-}
-
 // forTerminal returns Markdown that is easy to read as it is. Lines have 80 columns, and the URLs follow each domain.
 func (e Export) forTerminal() string {
-	if len(e.Domains) == 0 {
-		return e.WhyEmpty() + "\n"
-	}
 	w := &terminalWriter{links: e.Link, violationLink: e.ViolationLink}
-	w.WriteString("# Review Checklist\n\n")
-	if e.violationCount() > 0 {
-		w.line("", introduction+aboutViolations)
-	} else {
-		w.line("", introduction)
+	const title = "# Review Checklist\n"
+	switch {
+	case len(e.Domains) == 0:
+		w.line("", e.WhyEmpty())
+	case len(e.violations()) > 0:
+		w.WriteString(title)
+		w.paragraph(introduction + aboutViolations)
+	default:
+		w.WriteString(title)
+		w.paragraph(introduction)
 	}
-	if why := e.WhyIncomplete(); why != "" {
-		w.WriteByte('\n')
-		w.line("", why)
-	}
+	w.paragraph(strings.Join(e.Notes(), " "))
 	w.WriteString(e.pageLink())
 	shown, folded := e.split()
 	for _, d := range shown {
@@ -135,8 +106,17 @@ type terminalWriter struct {
 
 func (w *terminalWriter) line(marker, text string) { w.WriteString(wrap(marker, text) + "\n") }
 
+// paragraph writes a text after a blank line, unless it is "".
+func (w *terminalWriter) paragraph(text string) {
+	if text != "" {
+		w.WriteByte('\n')
+		w.line("", text)
+	}
+}
+
 func (w *terminalWriter) domain(d *Domain) {
 	fmt.Fprintf(w, "\n## %s\n", w.text(d.Title))
+	w.paragraph(d.reason())
 	var definitions []string
 	for _, p := range d.Principles {
 		link := "[" + w.text(p.Citation) + "]"
@@ -180,10 +160,10 @@ func (w *terminalWriter) mistakes(list Mistakes) {
 }
 
 // folded lists only the titles of the general domains, because a terminal can't fold.
-func (w *terminalWriter) folded(general *Checklist) {
+func (w *terminalWriter) folded(general []*Domain) {
 	w.WriteString("\n## For all code\n\n")
 	w.line("", "These domains apply to every source file. To read one, run `atelier review export --domain NAME`.")
-	for _, d := range general.Domains {
+	for _, d := range general {
 		titles := xslices.Map(d.Principles, func(p *Principle) string { return w.text(p.Title) })
 		w.WriteByte('\n')
 		w.line("- ", "**"+w.text(d.Key)+"**: "+strings.Join(titles, "; "))

@@ -14,19 +14,21 @@ import (
 const GitHubLimit = 65536
 
 // A budget is the number of each part that a pull request has room for, counted from the start of the checklist.
-type budget struct{ violations, leads, principles int }
+// folded counts whole domains, and the other fields count only the parts that aren't folded.
+type budget struct{ folded, violations, leads, principles int }
 
 // forPullRequest returns Markdown that fits into a comment on GitHub, and what it leaves out to fit.
-// It first drops violations, then leads, and then principles.
+// It first drops folded domains, then violations, then leads, and then principles.
 func (e Export) forPullRequest() (text, omitted string) {
 	if len(e.Domains) == 0 {
-		return e.WhyEmpty() + "\n", ""
+		return strings.Join(append([]string{e.WhyEmpty()}, e.Notes()...), "\n\n") + "\n", ""
 	}
-	principles := len(e.Principles())
-	all := budget{e.violationCount(), principles, principles}
+	shown, folded := e.split()
+	principles := countPrinciples(shown)
+	all := budget{len(folded), len(e.violations()), principles, principles}
 	room := all
 	render := func() string { return e.pullRequest(room) + omissionNote(all.without(room)) }
-	for _, count := range []*int{&room.violations, &room.leads, &room.principles} {
+	for _, count := range []*int{&room.folded, &room.violations, &room.leads, &room.principles} {
 		if gitHubLength(render()) <= GitHubLimit {
 			break
 		}
@@ -42,6 +44,9 @@ func (e Export) forPullRequest() (text, omitted string) {
 // without describes what a smaller budget lacks, as in "12 violations and 3 summaries", or returns "".
 func (all budget) without(room budget) string {
 	var parts []string
+	if n := all.folded - room.folded; n > 0 {
+		parts = append(parts, plaintext.Count(n, "folded domain"))
+	}
 	if n := all.violations - room.violations; n > 0 {
 		parts = append(parts, plaintext.Count(n, "violation"))
 	}
@@ -78,17 +83,21 @@ func gitHubLength(text string) int {
 // shows each line break in a comment.
 func (e Export) pullRequest(room budget) string {
 	w := &pullRequestWriter{markup: markup{escapeMentions: true}, links: e.Link, room: room}
-	w.WriteString(strings.TrimSpace(introduction+" "+e.WhyIncomplete()) + "\n" + e.pageLink())
+	w.WriteString(strings.TrimSpace(introduction+" "+strings.Join(e.Notes(), " ")) + "\n" + e.pageLink())
 	shown, folded := e.split()
 	w.domains(shown)
-	if folded != nil && w.room.principles > 0 {
-		count := plaintext.Count(len(folded.Principles()), "principle")
+	if folded = folded[:room.folded]; len(folded) > 0 {
+		principles := countPrinciples(folded)
+		w.room = budget{leads: principles, principles: principles}
+		count := plaintext.Count(principles, "principle")
 		fmt.Fprintf(w, "\n<details><summary>%s for all code</summary>\n", count)
-		w.domains(folded.Domains)
+		w.domains(folded)
 		w.WriteString("\n</details>\n")
 	}
 	return w.String()
 }
+
+func countPrinciples(domains []*Domain) int { return len((&Checklist{Domains: domains}).Principles()) }
 
 // A pullRequestWriter writes a checklist with folded violations, until it has used up its room.
 type pullRequestWriter struct {
@@ -104,6 +113,9 @@ func (w *pullRequestWriter) domains(domains []*Domain) {
 			return
 		}
 		fmt.Fprintf(w, "\n### %s\n\n", w.text(d.Title))
+		if reason := d.reason(); reason != "" {
+			w.WriteString(reason + "\n\n")
+		}
 		for _, p := range d.Principles[:min(len(d.Principles), w.room.principles)] {
 			w.principle(*p)
 		}

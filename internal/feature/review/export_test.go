@@ -14,10 +14,8 @@ import (
 	"github.com/yuin/goldmark/renderer/html"
 	nethtml "golang.org/x/net/html"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
-	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
 )
 
@@ -193,38 +191,18 @@ func TestFitsGitHub(t *testing.T) {
 // TestBundledDomainsAreReadable checks the two Markdown formats with this repository's corpus.
 func TestBundledDomainsAreReadable(t *testing.T) {
 	rules := NewRuleSet(load(t, corpustest.Bundled(t)))
-	l, err := rules.Select(Filter{Change: NewChange([]string{"cmd/main.go"})})
+	l, err := rules.Select(Filter{Change: NewChange([]string{"cmd/main.go"}, nil)})
 	if err != nil {
 		t.Fatal(err)
 	}
 	text := written(t, l, "github")
 	unfolded := regexp.MustCompile(`(?s)</summary>.*?</details>`).ReplaceAllString(text, "")
-	if n := strings.Count(unfolded, "\n"); n > 40 || strings.Count(text, task) != len(l.Principles()) {
+	if n := strings.Count(unfolded, "\n"); n > 120 || strings.Count(text, task) != len(l.Principles()) {
 		t.Errorf("%d lines are visible:\n%s", n, unfolded)
 	}
 	for line := range strings.Lines(written(t, rules.All(), "markdown")) {
 		if utf8.RuneCountInString(line) > plaintext.LineWidth+1 && !strings.HasPrefix(line, "[") {
 			t.Errorf("too long: %s", line)
 		}
-	}
-}
-
-func TestChecklistForChangeHasCheckboxes(t *testing.T) {
-	const count = maxUnfolded + 1
-	principles := "# All\n\n"
-	for n := range count {
-		principles += fmt.Sprintf("### P%d. Rule %[1]d\n\nText.\n\n", n+1)
-	}
-	files := map[string]string{"domains/all/first-principles.md": principles}
-	c, err := corpus.Load(t.Context(), corpustest.FS(files), config.Default())
-	if err != nil {
-		t.Fatal(err)
-	}
-	list, err := NewRuleSet(c).Select(Filter{Change: NewChange([]string{"main.go"})})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if text := written(t, list, "markdown"); strings.Count(text, "\n- [ ] ") != count {
-		t.Errorf("want %d checkboxes in:\n%s", count, text)
 	}
 }

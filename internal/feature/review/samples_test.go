@@ -105,12 +105,12 @@ func testSampleChecklist(t *testing.T, root string) {
 		t.Fatal(err)
 	}
 	inCSV := xslices.Filter(table[1:], func(row []string) bool { return row[6] != "" })
-	if len(inCSV) != l.violationCount() {
-		t.Errorf("CSV has %d of %d violations", len(inCSV), l.violationCount())
+	if len(inCSV) != len(l.violations()) {
+		t.Errorf("CSV has %d of %d violations", len(inCSV), len(l.violations()))
 	}
 	for _, format := range []string{"markdown", "github"} {
 		found := elements(rendered(t, written(t, l, format)))
-		if found["input"] != len(l.Principles()) || found["li"] != found["input"]+l.violationCount() {
+		if found["input"] != len(l.Principles()) || found["li"] != found["input"]+len(l.violations()) {
 			t.Errorf("%s has the elements %v", format, found)
 		}
 	}

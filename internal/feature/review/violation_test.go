@@ -103,7 +103,6 @@ func TestViolationIsUnderFirstIncludedPrinciple(t *testing.T) {
 		"a P1: Both, Follows; a P3: Third; a: Loose": {},
 		"a P2: Both; a P3: Follows, Third":           {Principles: []string{"P2", "a/P3"}},
 		"a P3: Third; a: Loose":                      {Documents: []string{"domains/a/topic.md"}},
-		"":                                           {Change: NewChange([]string{"main.go"})},
 	} {
 		l, err := rules.Select(filter)
 		if err != nil || outline(l) != want {

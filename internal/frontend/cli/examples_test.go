@@ -97,6 +97,9 @@ func runExample(t *testing.T, repository, line string) {
 	if code != exitOK && (code != exitFindings || !strings.Contains(line, "--check")) {
 		t.Errorf("exit code %d:\n%s", code, &out)
 	}
+	if strings.HasPrefix(line, "atelier review export") {
+		output(t, args...) // its output must not be in the way of a second run
+	}
 }
 
 // exampleRepository creates a git repository with the files and ids that the examples use.

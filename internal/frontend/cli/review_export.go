@@ -33,12 +33,14 @@ func newReviewExport(a *app) *cobra.Command {
 its exceptions, and the violations to look for.
 
 For a change, use --since or --paths-from. The domains whose paths match come
-first. Those that apply to all code follow without their violations.
+first. The words of the change suggest up to three domains without paths, and
+the rest is folded. atelier doesn't judge the code.
 
 For a pull request on GitHub, GitLab, or Gitea, use --format github.`,
 		Example: `  atelier review export --domain messaging
   atelier review export --principle messaging/P6 --format json
-  atelier review export --document domains/messaging/queues.md -o queues.md
+  atelier review export --document domains/messaging/queues.md
+  atelier review export --format csv -o checklist.csv
   atelier review export --since origin/main --format github
   git diff --name-only --no-renames | atelier review export --paths-from -`,
 		Args:        cobra.NoArgs,
@@ -54,7 +56,7 @@ For a pull request on GitHub, GitLab, or Gitea, use --format github.`,
 		"include only the document with this `PATH` (repeatable)")
 	flags.StringSliceVar(&o.filter.Principles, "principle", nil,
 		"include only this `PRINCIPLE`: P6, or messaging/P6 for one domain (repeatable)")
-	flags.StringVar(&o.since, "since", "", "review the files that changed since the merge base with `REV`")
+	flags.StringVar(&o.since, "since", "", "review the changes since the merge base with `REV`")
 	flags.StringVar(&o.pathsFrom, "paths-from", "", "review the files that are listed in `FILE`; - means stdin")
 	c.MarkFlagsMutuallyExclusive("since", "paths-from")
 	a.today.define(c)
@@ -73,24 +75,23 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 		}
 	}
 	if o.since != "" || o.pathsFrom != "" {
-		paths, err := o.changedFiles(ctx, s)
+		o.filter.Change, err = o.readChange(ctx, s)
 		if err != nil {
 			return err
 		}
-		o.filter.Change = review.NewChange(paths)
 	}
 	list, err := rules.On(s.Workspace().Today()).Select(o.filter)
-	isData := o.format == "json" || o.format == "csv" // Markdown has the notes itself
-	switch {
-	case err != nil:
+	if err != nil {
 		return review.Suggest(err)
-	case list.WhyIncomplete() != "" && isData:
-		o.note("%s", list.WhyIncomplete())
-	case len(list.Domains) > 0:
-	case list.Change == nil: // for a change, an empty list is normal
+	}
+	if len(list.Domains) == 0 && list.Change == nil { // for a change, an empty list is normal
 		return failWithFindings("no principle matches the filters")
-	case isData:
-		o.note("no principle applies to the changed files")
+	}
+	if o.format == "json" || o.format == "csv" { // Markdown has the notes itself
+		if len(list.Domains) == 0 {
+			o.note("no principle applies to the changed files")
+		}
+		o.notes(list.Notes())
 	}
 	export := review.Export{Checklist: list, Link: o.links(ctx, s)}
 	if site := s.Corpus().Config.Site.BaseURL; site != "" && list.Change != nil {
@@ -99,16 +100,16 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 	return o.writeExport(ctx, s, export)
 }
 
-// changedFiles returns the paths that --since or --paths-from name.
-func (o *reviewExportOptions) changedFiles(ctx context.Context, s *workspace.Snapshot) ([]string, error) {
+// readChange returns the change that --since or --paths-from names.
+func (o *reviewExportOptions) readChange(ctx context.Context, s *workspace.Snapshot) (*review.Change, error) {
 	if o.since != "" {
-		return s.ChangedFiles(ctx, o.since)
+		return s.ChangeSince(ctx, o.since)
 	}
 	content, err := o.readInput(o.pathsFrom)
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the paths of the change: %w", err)
 	}
-	return git.ParseNameList(string(content)), nil
+	return review.NewChange(git.ParseNameList(string(content)), nil), nil
 }
 
 // links returns links that work from where the checklist is read.
