@@ -25,16 +25,17 @@ type Lead struct {
 	Continuation source.Span
 }
 
-// The limits of a paragraph that is a lead as a whole, in words.
 const (
+	// minLeadWords is the length from which a text with a colon, or before a trace, can state a rule.
 	minLeadWords = 4
+	// maxLeadWords is the length up to which a paragraph is a lead as a whole.
 	maxLeadWords = 60
 )
 
 // Lead returns the lead of the rule whose text, without the title, is in a span.
 //
-// A bold first paragraph is always the lead. Otherwise, it is the first paragraph with at least four words that
-// isn't only a link or an HTML element. If the span starts inside a paragraph, the first paragraph is the rest of
+// A bold first paragraph is always the lead. Otherwise, it is the first paragraph that isn't only one word, a short
+// label, a link, or an HTML element. If the span starts inside a paragraph, the first paragraph is the rest of
 // that block. Bad examples are skipped, and so are fields such as "**Owner:** Kim".
 //
 // The lead ends before a sentence that gives the trace. Of a long paragraph, it is the first sentence.
@@ -116,7 +117,8 @@ func (b *Block) leadingSentences(from int) Range {
 	start := sort.Search(len(p.Text), func(i int) bool { return p.Span(i, i).Start >= from })
 	start = len(p.Text) - len(strings.TrimLeft(p.Text[start:], " "))
 	words := len(strings.Fields(p.Text[start:]))
-	if words < minLeadWords {
+	isLabel := words < minLeadWords && strings.Contains(p.Text[start:], ":") // as in "For example:"
+	if words < 2 || isLabel {
 		return Range{}
 	}
 	lead := Range{start, start}
