@@ -29,7 +29,7 @@ func (s *Snapshot) AdoptedSettings() []source.Change {
 			return current
 		}
 		edited := config.AddSetting(settings, key, candidates[0])
-		if _, err := s.workspace.parseConfig(inputFile{content: edited}); err != nil {
+		if _, err := s.workspace.parseConfig(config.Default(), inputFile{content: edited}); err != nil {
 			return current
 		}
 		settings = edited

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"os"
 	"path"
 	"slices"
 	"sync"
@@ -62,6 +63,21 @@ func (v *checkoutView) over(disk fs.FS, dir string) (*overlayFS, error) {
 		view.omitted[name] = true
 	}
 	return view, nil
+}
+
+// requireCheckedOut returns an error if a folder is an empty submodule, or would be in one.
+func requireCheckedOut(dir string) error {
+	top, prefix := RepositoryOf(dir)
+	if entries, _ := os.ReadDir(dir); len(entries) > 0 || top == "" {
+		return nil
+	}
+	_, checkout := readCheckout(top)
+	for _, name := range checkout.EmptySubmodules {
+		if isWithin(prefix, name) {
+			return fmt.Errorf("the submodule %s isn't checked out; run git submodule update --init", name)
+		}
+	}
+	return nil
 }
 
 // isReadByCheck reports whether the content of a file can matter to the check.

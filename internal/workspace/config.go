@@ -29,7 +29,11 @@ func (w *Workspace) Config(ctx context.Context) (*config.Config, error) {
 // effectiveConfig parses the configuration. If neither the settings nor the files describe a
 // corpus, the folder is read as plain Markdown.
 func (w *Workspace) effectiveConfig(ctx context.Context, files *overlayFS, file inputFile) (*config.Config, error) {
-	cfg, err := w.parseConfig(file)
+	base, err := w.lowerConfig(files)
+	if err != nil {
+		return nil, err
+	}
+	cfg, err := w.parseConfig(base, file)
 	if err != nil || cfg.HasLayout() || filetree.IsCorpusRoot(files) {
 		return cfg, err
 	}
@@ -41,12 +45,28 @@ func (w *Workspace) effectiveConfig(ctx context.Context, files *overlayFS, file 
 	return cfg, nil
 }
 
-func (w *Workspace) parseConfig(file inputFile) (*config.Config, error) {
+// lowerConfig returns the settings that the configuration file applies to. See [Options.LayerConfig].
+func (w *Workspace) lowerConfig(files fs.FS) (*config.Config, error) {
+	if !w.options.LayerConfig || w.options.ConfigFile == "" {
+		return config.Default(), nil
+	}
+	name := w.DisplayPath(config.FileName)
+	file := readInput(files, "", config.FileName)
+	switch _, isInside := safefs.RelPath(w.dir, w.options.ConfigFile); {
+	case isInside, errors.Is(file.err, fs.ErrNotExist):
+		return config.Default(), nil
+	case file.err != nil:
+		return nil, fmt.Errorf("cannot read the configuration %s: %w; correct it", name, safefs.Cause(file.err))
+	}
+	return config.Parse(name, file.content, check.KnownNames(Rules()))
+}
+
+func (w *Workspace) parseConfig(base *config.Config, file inputFile) (*config.Config, error) {
 	name := cmp.Or(w.options.ConfigFile, config.FileName)
 	missing := errors.Is(file.err, fs.ErrNotExist)
 	switch {
 	case missing && w.options.ConfigFile == "":
-		return config.Default(), nil
+		return base, nil
 	case missing:
 		return nil, fmt.Errorf("cannot read the configuration: there is no file %s; correct --config, or leave it out",
 			name)
@@ -54,7 +74,7 @@ func (w *Workspace) parseConfig(file inputFile) (*config.Config, error) {
 		return nil, fmt.Errorf("cannot read the configuration %s: %w; correct it, or name another file with --config",
 			name, safefs.Cause(file.err))
 	}
-	return config.Parse(name, file.content, check.KnownNames(Rules()))
+	return config.ParseOver(base, name, file.content, check.KnownNames(Rules()))
 }
 
 // validateConfig returns an error if a setting names something that the corpus doesn't have.

@@ -23,6 +23,9 @@ type Options struct {
 	Dir string
 	// ConfigFile and BaselineFile replace the standard files in the root, and must exist.
 	ConfigFile, BaselineFile string
+	// LayerConfig lays a ConfigFile outside the root over the standard file. Never set it for a check, because CI
+	// relies on ConfigFile to keep out the settings of a pull request.
+	LayerConfig bool
 	// Publishing means that others will read the result. Then it is an error if git can't list the
 	// files that it ignores, and the rules about the site also apply to plain Markdown.
 	Publishing bool
@@ -54,6 +57,9 @@ func Open(o Options) (*Workspace, error) {
 	}
 	dir, err := findRoot(o.Dir)
 	if err != nil {
+		return nil, err
+	}
+	if err := requireCheckedOut(dir); err != nil {
 		return nil, err
 	}
 	w := &Workspace{options: o, dir: dir, loader: new(corpus.Loader), overlays: map[string]source.Change{}}

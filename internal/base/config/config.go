@@ -110,7 +110,8 @@ func (c *Config) ValidateDomains(wrong func(name string) (message string)) error
 	var problems []error
 	for _, p := range c.CodePaths {
 		for _, d := range p.Domains {
-			if message := wrong(d.Name); message != "" {
+			isInherited := d.Problem.File != c.File // then this file may exclude the domain
+			if message := wrong(d.Name); message != "" && !isInherited {
 				problem := d.Problem
 				problem.Message = message
 				problems = append(problems, &problem)

@@ -45,7 +45,13 @@ type Known struct {
 
 // Parse applies a configuration file to the defaults. It reports all mistakes together, each as an [Error].
 func Parse(name string, content []byte, known Known) (*Config, error) {
-	c := Default()
+	return ParseOver(Default(), name, content, known)
+}
+
+// ParseOver is like [Parse], but modifies and returns c. The lists "exclude", "exceptions", and "paths" add up, and so
+// do those that only the check reads. Other values replace those of c.
+func ParseOver(c *Config, name string, content []byte, known Known) (*Config, error) {
+	c.links = nil // this file may exclude the documents that have them
 	if len(content) > maxSize {
 		message := fmt.Sprintf("the configuration is %d bytes long; the limit is %d", len(content), maxSize)
 		return nil, &Error{name, 1, 1, message}
@@ -114,7 +120,7 @@ type key struct {
 var keys = []key{
 	{"collections", func(r *reader, n ast.Node) { r.globs(n, "collections", &r.config.Collections) }},
 	{"exceptions", func(r *reader, n ast.Node) { r.each(n, r.exception) }},
-	{"exclude", func(r *reader, n ast.Node) { r.globs(n, "exclude", &r.config.Exclude) }},
+	{"exclude", (*reader).exclude},
 	{"ignores", (*reader).ignores},
 	{"manifest", func(r *reader, n ast.Node) { r.existing(n, "file", "manifest", &r.config.Manifest) }},
 	{"matrix", func(r *reader, n ast.Node) { r.existing(n, "folder", "matrix", &r.config.Matrix) }},
@@ -157,6 +163,12 @@ func (r *reader) top(n ast.Node) {
 func (r *reader) unknownKey(n ast.Node, name, where string, valid []string) {
 	all := "; use " + plaintext.List(slices.Sorted(slices.Values(valid)), "or")
 	r.errorf(n, "unknown key %q%s%s", name, where, cmp.Or(r.known.DidYouMean(name, valid), all))
+}
+
+func (r *reader) exclude(n ast.Node) {
+	var globs []string
+	r.globs(n, "exclude", &globs)
+	r.config.Exclude = append(r.config.Exclude, globs...)
 }
 
 // uncheckedLinks reads link prefixes, and keeps their locations for [Config.ValidateUncheckedLinks].

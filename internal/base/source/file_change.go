@@ -15,6 +15,8 @@ type Change struct {
 	// New is the content after the change, unless Delete is set.
 	New    []byte
 	Delete bool
+	// Unedited means that the change certainly removes only text that atelier generated.
+	Unedited bool
 	// Mode has the permissions of a moved file, or is 0.
 	Mode fs.FileMode
 }
@@ -28,6 +30,7 @@ func MergeChanges(changes ...Change) []Change {
 		if i, seen := index[c.Path]; seen {
 			merged[i].New = c.New
 			merged[i].Delete = c.Delete
+			merged[i].Unedited = merged[i].Unedited && c.Unedited
 		} else {
 			index[c.Path] = len(merged)
 			merged = append(merged, c)

@@ -10,9 +10,11 @@ import (
 	"io/fs"
 	"path"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/jsonio"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/safefs"
@@ -34,6 +36,8 @@ type State struct {
 	Corpus string `json:"corpus,omitempty"`
 	// Domains identify a corpus in another repository, whose path differs from one computer to the next.
 	Domains []string `json:"domains,omitempty"`
+	// Checksums can be outdated, because only [Sync] records them. Then a write shows more of the text that it removes.
+	Checksums []Checksum `json:"checksums,omitempty"`
 }
 
 // A Plan brings the agent files of a project up to date.
@@ -43,6 +47,8 @@ type Plan struct {
 	Changes []source.Change
 	// Warnings name the limits of tools that the files exceed.
 	Warnings []string
+	// Documents are those whose text the files contain or link to.
+	Documents []*corpus.Document
 }
 
 // Refresh returns the changes that update the agent files in the corpus root. It returns nothing if
@@ -59,7 +65,8 @@ func Refresh(c *corpus.Corpus) ([]source.Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	return plan.Changes, nil
+	isNeeded := func(c source.Change) bool { return c.Path != StateFile || !json.Valid(content) }
+	return xslices.Filter(plan.Changes, isNeeded), nil
 }
 
 // CheckedTools returns the names of the tools whose files [Refresh] keeps up to date.
@@ -101,11 +108,19 @@ func Sync(c *corpus.Corpus, project fs.FS, want State) (*Plan, error) {
 		return nil, r.err
 	}
 	want.Tools = toolNames(chosen)
-	plan := &Plan{State: want, Warnings: r.warnings}
+	want.Checksums = last.Checksums
+	plan := &Plan{State: want, Warnings: r.warnings, Documents: r.rules.Documents()}
+	for _, d := range r.background {
+		plan.Documents = append(plan.Documents, d.Document)
+	}
 	if err := plan.addFiles(project, r.files); err != nil {
 		return nil, err
 	}
-	if !reflect.DeepEqual(plan.State, last) || len(chosen) == 0 {
+	hasChanges := len(source.MergeChanges(plan.Changes...)) > 0
+	if hasChanges || !reflect.DeepEqual(plan.State, last) || !json.Valid(lastContent) {
+		plan.Checksums = xslices.Map(r.files, func(f file) Checksum {
+			return Checksum{checksum(f.preamble + f.block()), f.path}
+		})
 		var content bytes.Buffer
 		_ = jsonio.Write(&content, plan.State) // writing strings to memory doesn't fail
 		change := source.Change{Path: StateFile, Old: lastContent, New: content.Bytes(), Delete: len(chosen) == 0}
@@ -119,7 +134,10 @@ func Sync(c *corpus.Corpus, project fs.FS, want State) (*Plan, error) {
 // without principles may remove the files of any corpus, because that is how you clean up after deleting one.
 func otherOwner(c *corpus.Corpus, last, want State) string {
 	isCleanup := len(c.Domains) == 0 && slices.Equal(want.Tools, []string{"none"})
-	missing := slices.IndexFunc(last.Domains, func(name string) bool { return c.CurrentDomain(name) == nil })
+	missing := slices.IndexFunc(last.Domains, func(name string) bool {
+		isExcluded := func(file string) bool { return strings.HasSuffix("/"+file, "/"+config.PrinciplesOf(name)) }
+		return c.CurrentDomain(name) == nil && !slices.ContainsFunc(c.Paths(), isExcluded)
+	})
 	switch {
 	case len(last.Tools) == 0, isCleanup:
 		return ""
@@ -142,13 +160,16 @@ func Texts(c *corpus.Corpus) []string {
 	return xslices.Map(r.files, func(f file) string { return f.preamble + f.block() })
 }
 
+// conflictLine matches a marker of a merge conflict. Two branches that sync the same file have one in its checksum.
+var conflictLine = regexp.MustCompile(`(?m)^[<=>|]{7}.*`)
+
 // readState returns the state with the content of its file, which is nil if it can't be read.
 func readState(project fs.FS) (state State, content []byte, err error) {
 	content, err = readFile(project, StateFile)
 	if content == nil {
 		return State{}, nil, err
 	}
-	if json.Unmarshal(content, &state) != nil || len(state.Tools) == 0 {
+	if json.Unmarshal(conflictLine.ReplaceAll(content, nil), &state) != nil || len(state.Tools) == 0 {
 		return State{}, content, fmt.Errorf("%s has no valid list of tools; "+
 			"choose them again with atelier agents sync --for", StateFile)
 	}
@@ -215,6 +236,8 @@ func (p *Plan) addFiles(project fs.FS, wanted []file) error {
 				f.path, len(change.New), f.maxSize)
 			p.Warnings = append(p.Warnings, warning)
 		}
+		sum := checksum(string(old))
+		change.Unedited = slices.ContainsFunc(p.Checksums, func(c Checksum) bool { return c.SHA256 == sum })
 		p.Changes = append(p.Changes, change)
 	}
 	return nil

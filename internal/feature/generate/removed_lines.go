@@ -39,7 +39,7 @@ func RemovedLines(changes []source.Change, origins ...Origin) []Line {
 	var lines []Line
 	var texts []string
 	for _, c := range changes {
-		if bytes.Contains(c.Old, []byte("atelier:begin")) {
+		if bytes.Contains(c.Old, []byte("atelier:begin")) && !c.Unedited {
 			lines = append(lines, blockLines(c.Path, c.Old)...)
 		}
 		if bytes.Contains(c.New, []byte("atelier:begin")) && !c.Delete {

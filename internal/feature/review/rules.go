@@ -1,6 +1,7 @@
 package review
 
 import (
+	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
@@ -8,31 +9,39 @@ import (
 )
 
 func reviewException(p *check.Pass) {
-	c := p.Corpus
-	if len(c.Config.Exceptions) == 0 {
-		return
+	if len(p.Config.Exceptions) > 0 {
+		for _, found := range NewRuleSet(p.Corpus).ExceptionProblems(p.Today) {
+			p.Report(found)
+		}
 	}
-	rules := NewRuleSet(c)
-	for _, e := range rules.Exceptions {
+}
+
+// ExceptionProblems returns a finding for each exception that matches nothing, has expired, or has become wider.
+func (s *RuleSet) ExceptionProblems(today config.Date) (problems []*diag.Diagnostic) {
+	for _, e := range s.Exceptions {
 		d := diag.At(e.File, e.Span, e.Item)
 		d.Severity = diag.Warning
 		written := corpus.ParseName(e.Item)
-		now, former := c.Successor(written)
-		switch _, err := rules.Resolve(e.Item); {
+		now, former := s.Corpus.Successor(written)
+		switch _, err := s.Resolve(e.Item); {
 		case err != nil && former != nil && now.IsZero():
-			p.Report(d.Say("this exception is for %s, which was retired", e.Item).Help("remove the exception"))
+			d.Say("this exception is for %s, which was retired", e.Item).Help("remove the exception")
 		case err != nil:
 			d.Severity = diag.Error
-			p.Report(d.About(".").Say("%v", Suggest(err)).
-				Help("correct or remove the exception; atelier review export --format csv lists the ids"))
-		case e.Expired(p.Today):
-			p.Report(d.Say("the exception for %s expired after %s, so the rule applies again", e.Item, e.Until).
-				Help("fix the code and remove the exception, or agree on a later date"))
+			d.About(".").Say("%v", Suggest(err)).
+				Help("correct or remove the exception; atelier review export --format csv lists the ids")
+		case e.Expired(today):
+			d.Say("the exception for %s expired after %s, so the rule applies again", e.Item, e.Until).
+				Help("fix the code and remove the exception, or agree on a later date")
 		case former != nil && e.Target.Principle != nil && now.ID != written.ID:
-			p.Report(d.Say("%s is now part of %s, so this exception covers all of that principle", e.Item, now).
-				Help("name the violations that you need, or confirm this with “item: %s”", e.Target.ID))
+			d.Say("%s is now part of %s, so this exception covers all of that principle", e.Item, now).
+				Help("name the violations that you need, or confirm this with “item: %s”", e.Target.ID)
+		default:
+			continue
 		}
+		problems = append(problems, d)
 	}
+	return problems
 }
 
 func violationIDCollision(p *check.Pass, d *corpus.Document) {

@@ -9,7 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/xslices"
 	"atelier/internal/feature/agentfiles"
+	"atelier/internal/feature/review"
 	"atelier/internal/workspace"
 )
 
@@ -59,7 +61,7 @@ text outside the atelier:begin and atelier:end markers stays.`,
 }
 
 func (o *agentsSyncOptions) run(ctx context.Context, _ []string) error {
-	s, err := o.load(ctx, workspace.Options{}, func(s *workspace.Snapshot) error {
+	s, rules, err := o.loadRules(ctx, func(s *workspace.Snapshot) error {
 		if slices.Equal(o.tools, []string{"none"}) {
 			return nil // the rules may be gone already
 		}
@@ -69,7 +71,6 @@ func (o *agentsSyncOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	defer s.Workspace().Close()
-	o.warnUnread(s)
 	project := s.Workspace()
 	if o.root != "" {
 		project, err = o.openWorkspace(workspace.Options{Dir: "."})
@@ -85,6 +86,9 @@ func (o *agentsSyncOptions) run(ctx context.Context, _ []string) error {
 	for _, warning := range plan.Warnings {
 		o.warn("%s", warning)
 	}
+	if len(plan.Tools) > 0 {
+		o.warnDrafts(plan.Documents)
+	}
 	switch {
 	case o.check && len(plan.Changes) > 0:
 		files := plaintext.Count(len(plan.Changes), "file")
@@ -93,10 +97,10 @@ func (o *agentsSyncOptions) run(ctx context.Context, _ []string) error {
 	case o.check || o.dryRun:
 		return o.printDiff("", plan.Changes...)
 	}
-	return o.write(project, plan)
+	return o.write(project, plan, rules)
 }
 
-func (o *agentsSyncOptions) write(project *workspace.Workspace, plan *agentfiles.Plan) error {
+func (o *agentsSyncOptions) write(project *workspace.Workspace, plan *agentfiles.Plan, rules *review.RuleSet) error {
 	applied, err := project.Apply(plan.Changes)
 	for _, c := range applied {
 		if c.Delete {
@@ -108,7 +112,9 @@ func (o *agentsSyncOptions) write(project *workspace.Workspace, plan *agentfiles
 	if err != nil || len(plan.Tools) == 0 {
 		return err
 	}
-	o.note("The files for %s are up to date. To choose other tools, use --for.", plaintext.List(plan.Tools, "and"))
+	exceptions := xslices.Filter(rules.Exceptions, func(e *review.Exception) bool { return e.Target.ID != "" })
+	o.note("The files for %s are up to date, with %s. To choose other tools, use --for.",
+		plaintext.List(plan.Tools, "and"), plaintext.Count(len(exceptions), "exception"))
 	if plan.External {
 		o.note("atelier check doesn't read outside the corpus, so run this command with --check in CI.")
 	}

@@ -64,7 +64,7 @@ For a pull request on GitHub, GitLab, or Gitea, use --format github.`,
 }
 
 func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
-	s, rules, err := o.loadRules(ctx)
+	s, rules, err := o.loadRules(ctx, (*workspace.Snapshot).RequirePrinciples)
 	if err != nil {
 		return err
 	}
@@ -93,6 +93,7 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 		}
 		o.notes(list.Notes())
 	}
+	o.warnDrafts(list.Documents())
 	export := review.Export{Checklist: list, Link: o.links(ctx, s)}
 	if site := s.Corpus().Config.Site.BaseURL; site != "" && list.Change != nil {
 		export.Page = list.PageOnSite(s.Corpus(), site)
