@@ -22,7 +22,7 @@ func (b *tab) copied(button string) string {
 	eval[bool](b, `(() => {
 		const button = `+button+`;
 		window.copyResult = new Promise((resolve) => {
-			new MutationObserver(() => resolve(button.textContent)).observe(button, { childList: true, subtree: true });
+			new MutationObserver(() => resolve(button.textContent.trim())).observe(button, { childList: true, subtree: true });
 		});
 		button.scrollIntoView({ block: "center" });
 		button.focus();

@@ -20,7 +20,7 @@ var tideStatement = "Name the *datum.*\n" + strings.Repeat("Depths &amp; heights
 func TestSiteOfOneDomain(t *testing.T) {
 	files := Build(t, Archive(tide))
 	Crawl(t, files, "")
-	wantHTML(t, files, "index.html", "<p>Name the datum.</p>", "Gauges</a>\n<p>Zero</p>", "#A-coverage")
+	wantHTML(t, files, "index.html", "<p>Name the datum.</p>", "Gauges</a><p>Zero</p>", "#A-coverage")
 	chain := TextOf(Only(t, PageOf(t, files, "index.html"), "dl", "class", "chain"))
 	for _, want := range []string{"Clarityreaders agree", "One Datum", "A guess", "ZeroGauges"} {
 		if !strings.Contains(chain, want) {
@@ -62,7 +62,7 @@ func TestSiteWithoutCoresClaimsNoReasons(t *testing.T) {
 		"### P1. One Datum\nName the datum of each depth.\n"+
 		"-- domains/quay/first-principles.md --\n# Quay\n\n**Owner:** Port office.\n\n### P1. Two Lines\nTie each ship twice.\n"))
 	Crawl(t, files, "")
-	wantHTML(t, files, "domains.html", "Tide</a>\n<p>The sea moves.</p>", "Quay</a>\n<p>1 principle</p>")
+	wantHTML(t, files, "domains.html", "Tide</a><p>The sea moves.</p>", "Quay</a><p>1 principle</p>")
 	for _, page := range []string{"index.html", "domains.html", "domains/tide/p1.html"} {
 		text := strings.ToLower(TextOf(PageOf(t, files, page)))
 		for _, claim := range []string{"reason", "matrix", "core principle", "coverage"} {
@@ -76,8 +76,8 @@ func TestSiteWithoutCoresClaimsNoReasons(t *testing.T) {
 func TestGuidesAndDomainsAreDescribedByTheirParts(t *testing.T) {
 	files := Build(t, Archive(Large+"-- domains/other/clocks.md --\n# Clocks\n\n## 1. Drift (P1)\n\n### Quartz\n\n## 2. Leap Seconds\n\n"+
 		"## Mistakes\n\n| Violation | Principle |\n|---|---|\n| Wall time | P1 |\n"))
-	wantHTML(t, files, "domains/other/first-principles.html", "Clocks</a>\n<p>Drift · Leap Seconds</p>")
-	wantHTML(t, files, "domains.html", "Sample</a>\n<p>2 principles. Guides: Long Topic</p>", "Other</a>\n<p>Rules of the other domain.</p>")
+	wantHTML(t, files, "domains/other/first-principles.html", "Clocks</a><p>Drift · Leap Seconds</p>")
+	wantHTML(t, files, "domains.html", "Sample</a><p>2 principles. Guides: Long Topic</p>", "Other</a><p>Rules of the other domain.</p>")
 }
 
 func TestDomainPageShowsItsPrinciplesOnce(t *testing.T) {

@@ -31,15 +31,15 @@ type row struct {
 	Current bool
 }
 
-// links renders each row as a link between two pieces of HTML. Every page has dozens of links, and rendering
+// listItems renders each row as a list item with a link. Every page has dozens of links, and rendering
 // them in a template took a fifth of the build time.
-func links(before template.HTML, rows []row, after template.HTML) template.HTML {
+func listItems(rows []row) template.HTML {
 	var w markup.Writer
 	w.Grow(96 * len(rows))
 	for _, r := range rows {
-		w.Append(before)
+		w.Append("<li>")
 		r.writeLink(&w)
-		w.Append(after)
+		w.Append("</li>\n")
 	}
 	return w.HTML()
 }
@@ -72,14 +72,18 @@ func entries(rows, contents []row) template.HTML {
 		w.Append("\n<li>")
 		r.writeLink(&w)
 		if r.Current && len(contents) > 0 {
-			w.Append("\n<ol>" + links("<li>", contents, "</li>\n") + "</ol>")
+			w.Append("\n<ol>" + listItems(contents) + "</ol>")
 		}
 		w.Append("</li>")
 	}
 	return w.HTML()
 }
 
-func (r row) link() template.HTML { return links("", []row{r}, "") }
+func (r row) link() template.HTML {
+	var w markup.Writer
+	r.writeLink(&w)
+	return w.HTML()
+}
 
 func (r row) writeLink(w *markup.Writer) {
 	var current markup.Attribute
@@ -99,7 +103,7 @@ func (r row) writeLink(w *markup.Writer) {
 
 // A frame is everything around the text of a page. The data of each page embeds one.
 type frame struct {
-	// Template is the name of the page's template. Kind determines the class of its body.
+	// Template names the page's file in the theme's templates/pages. Kind determines the class of its body.
 	Template, Kind string
 	// Title appears in the browser tab. Name is the heading of the page.
 	Title, Name, Description string
@@ -193,7 +197,7 @@ type shell struct {
 	Bar, Foot               []row
 	Built                   *origin
 
-	Assets, Header, Footer, Dialogs template.HTML
+	Assets, Header, Footer, MenuHeader, SearchDialog template.HTML
 }
 
 type shellKey struct {
@@ -215,7 +219,8 @@ func (s *builder) shell(key shellKey) *shell {
 	out.Assets = part("assets")
 	out.Header = part("header")
 	out.Footer = part("footer")
-	out.Dialogs = part("dialogs")
+	out.MenuHeader = part("menu-header")
+	out.SearchDialog = part("search-dialog")
 	s.shells.Store(key, out)
 	return out
 }
@@ -375,7 +380,7 @@ func (s *builder) render(v view, w io.Writer) error {
 		s.addSiteSide(f)
 	}
 	f.Description = cmp.Or(f.Description, f.Lead, f.Title)
-	return templates().ExecuteTemplate(w, f.Template, v)
+	return templates().Pages[f.Template].ExecuteTemplate(w, "layout", v)
 }
 
 // numeral formats a number, or returns "" for zero.

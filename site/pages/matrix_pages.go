@@ -50,7 +50,7 @@ func (s *builder) generated(name, page string) template.HTML {
 // execute renders a template for part of a page.
 func (s *builder) execute(name string, data any) template.HTML {
 	var b strings.Builder
-	if err := templates().ExecuteTemplate(&b, name, data); err != nil {
+	if err := templates().Shared.ExecuteTemplate(&b, name, data); err != nil {
 		panic(fmt.Sprintf("cannot render template %s: %v", name, err)) // a bug in this package
 	}
 	return template.HTML(b.String())

@@ -152,7 +152,7 @@ func (v *treeView) writeChildren(w *markup.Writer, parent *nav.Node, contents []
 	}
 	writeRest := func(text string, nearest *nav.Node) {
 		rest := row{Text: text, URL: v.nodeLink(nearest.First(), v.url).URL, Class: "soft"}
-		w.Append(links("\n<li>", []row{rest}, "</li>"))
+		w.Append(listItems([]row{rest}))
 	}
 	start := slices.Index(parent.Children, visible[0])
 	if start > 0 {
@@ -182,7 +182,7 @@ func (v *treeView) writeNode(w *markup.Writer, n *nav.Node, contents []row) {
 	}
 	repeatsChildren := len(contents) > 0 && len(n.Children) > 0 && contents[0].Text == n.Children[0].Label
 	if link.Current && len(contents) > 0 && !repeatsChildren {
-		w.Append("\n<ol>" + links("<li>", contents, "</li>\n") + "</ol>")
+		w.Append("\n<ol>" + listItems(contents) + "</ol>")
 	}
 	if !collapsible {
 		return

@@ -70,11 +70,11 @@ type plan struct {
 	shells           sync.Map // by shellKey
 }
 
-var templates = sync.OnceValue(func() *template.Template {
-	return theme.Templates(template.FuncMap{
+var templates = sync.OnceValue(func() theme.Templates {
+	return theme.ParseTemplates(template.FuncMap{
 		"columns":   func(n int) int { return n + 1 },
 		"link":      row.link,
-		"links":     links,
+		"items":     listItems,
 		"textLinks": textLinks,
 		"bare":      labelsOnly,
 		"entries":   entries,

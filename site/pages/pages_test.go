@@ -89,7 +89,9 @@ func TestCoveragePage(t *testing.T) {
 	for _, tr := range Find(Only(t, page, "table", "class", "heat"), "tr", "", "") {
 		var cells []string
 		for c := range tr.ChildNodes() {
-			cells = append(cells, TextOf(c))
+			if c.Data == "th" || c.Data == "td" {
+				cells = append(cells, TextOf(c))
+			}
 		}
 		rows = append(rows, strings.Join(cells, " "))
 	}
@@ -120,7 +122,7 @@ func holdLinks(t *testing.T, files []File, name, markdown string) {
 
 func TestHomeShowsAWayThrough(t *testing.T) {
 	home := PageOf(t, Build(t, Archive(Large)), "index.html")
-	if got := TextOf(Only(t, home, "dl", "class", "chain")); got != "BecauseCorrectnessa hang is wrong PrincipleWaits are BoundedEvery wait ends, see domains/sample/long-topic.md and sample P1.Other P1 Broken byEndless waitA wait without an end Applied inWhich TimerWaits" {
+	if got := TextOf(Only(t, home, "dl", "class", "chain")); got != "Because Correctnessa hang is wrong Principle Waits are Bounded Every wait ends, see domains/sample/long-topic.md and sample P1. Other P1 Broken by Endless waitA wait without an end Applied in Which TimerWaits" {
 		t.Errorf("the chain is %q", got)
 	}
 	if ask := Only(t, home, "ul", "class", "ask"); !strings.Contains(TextOf(ask), "Who waits for whom?") {
@@ -136,11 +138,14 @@ func TestPrintPages(t *testing.T) {
 	}
 }
 
-// wantHTML checks that a page contains each part.
+var lineBreakBetweenTags = regexp.MustCompile(`>\s*\n\s*<`)
+
+// wantHTML checks that a page contains each part. It removes the page's line breaks and indentation between tags.
 func wantHTML(t *testing.T, files []File, page string, parts ...string) {
 	t.Helper()
+	content := lineBreakBetweenTags.ReplaceAllString(ContentOf(t, files, page), "><")
 	for _, part := range parts {
-		if !strings.Contains(ContentOf(t, files, page), part) {
+		if !strings.Contains(content, part) {
 			t.Errorf("%s lacks %s", page, part)
 		}
 	}

@@ -22,7 +22,7 @@ func body(t *testing.T, text string) string {
 		"notes/y.png": {Data: []byte("y")},
 		"notes/x.png": {Data: []byte("x")},
 	})
-	_, article, _ := strings.Cut(ContentOf(t, files, "notes/a.html"), "<article class=\"text\">\n")
+	_, article, _ := strings.Cut(ContentOf(t, files, "notes/a.html"), `<article class="text">`)
 	article, _, _ = strings.Cut(article, "</article>")
 	return strings.TrimSpace(article)
 }

@@ -10,12 +10,18 @@ import (
 // movedTitle is the title of a redirect from an old path. It doesn't name the target, which may be unlisted.
 const movedTitle = "This page has moved"
 
+type redirectPage struct{ Title, Link, Root, Canonical string }
+
+type retiredPage struct {
+	*frame
+	Name, Why, Current string
+}
+
 // redirect returns a page that redirects without JavaScript.
 func (s *builder) redirect(url, source, target string) Page {
 	return Page{URL: url, Source: source, write: func(s *builder, w io.Writer) error {
-		return templates().ExecuteTemplate(w, "redirect.html", struct {
-			Title, Link, Root, Canonical string
-		}{movedTitle, routes.Relative(url, target, ""), routes.RootOf(url), s.canonical(target)})
+		page := redirectPage{movedTitle, routes.Relative(url, target, ""), routes.RootOf(url), s.canonical(target)}
+		return templates().Shared.ExecuteTemplate(w, "redirect", page)
 	}}
 }
 
@@ -46,10 +52,7 @@ func (s *builder) retiredPage(old routes.FormerPage, w io.Writer) error {
 	if d := s.Corpus.DomainByName(name.Domain); d != nil {
 		current = s.DocumentURL(d.First)
 	}
-	return s.render(struct {
-		*frame
-		Name, Why, Current string
-	}{
+	return s.render(retiredPage{
 		frame:   s.frame(old.Path, "retired", name.String()+" is retired", ""),
 		Name:    name.String(),
 		Why:     old.Retired.Why,

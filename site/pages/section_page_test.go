@@ -13,7 +13,7 @@ func TestSectionPageWithoutTextListsItsEntries(t *testing.T) {
 		"-- ships/tug.md --\n---\ndescription: Small and strong.\n---\n# Tugs\n-- ships/ferry/car.md --\n# Cars\n"+
 		"-- docks/README.md --\n# Docks\n\nText.\n-- docks/dry.md --\n# Dry\n"))
 	Crawl(t, files, "")
-	wantHTML(t, files, "ships.html", `<a href="ships/tug.html">Tugs</a>`+"\n<p>Small and strong.</p>", "Ferry</a>\n<p>Cars</p>")
+	wantHTML(t, files, "ships.html", `<a href="ships/tug.html">Tugs</a><p>Small and strong.</p>`, "Ferry</a><p>Cars</p>")
 	if strings.Contains(ContentOf(t, files, "docks/index.html"), "tiles") {
 		t.Error("a section page with text lists its entries")
 	}

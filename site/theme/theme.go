@@ -6,11 +6,12 @@ import (
 	"embed"
 	"html/template"
 	"io/fs"
+	"path"
 	"slices"
 	"strings"
 )
 
-//go:embed templates/*.html
+//go:embed templates
 var templateFiles embed.FS
 
 //go:embed assets
@@ -19,9 +20,25 @@ var assetFiles embed.FS
 // DiagramScript is the path of the script that draws diagrams. Only pages with a diagram load it.
 const DiagramScript = "assets/mermaid.min.js"
 
-// Templates parses all templates. It panics if a template calls a function that funcs doesn't have.
-func Templates(funcs template.FuncMap) *template.Template {
-	return template.Must(template.New("").Funcs(funcs).ParseFS(templateFiles, "templates/*.html"))
+// Templates are the parsed templates of a site.
+type Templates struct {
+	// Shared has the layout and the parts in templates/*.html.
+	Shared *template.Template
+	// Pages has a copy of Shared for each templates/pages/NAME.html, by NAME. That file fills the layout's blocks.
+	Pages map[string]*template.Template
+}
+
+// ParseTemplates parses all templates. It panics if a template calls a function that funcs doesn't have.
+func ParseTemplates(funcs template.FuncMap) Templates {
+	shared := template.Must(template.New("").Funcs(funcs).ParseFS(templateFiles, "templates/*.html"))
+	pages := map[string]*template.Template{}
+	files, _ := fs.Glob(templateFiles, "templates/pages/*.html") // the pattern is valid
+	for _, file := range files {
+		name := strings.TrimSuffix(path.Base(file), ".html")
+		page := template.Must(shared.Clone())
+		pages[name] = template.Must(page.ParseFS(templateFiles, file))
+	}
+	return Templates{Shared: shared, Pages: pages}
 }
 
 // Assets returns the paths of the built-in files in a site, such as "assets/style.css". The diagram script is large,
@@ -35,7 +52,7 @@ func Assets(diagrams bool) []string {
 }
 
 // Asset returns the content of a built-in file. For other paths, ok is false.
-func Asset(path string) (content []byte, ok bool) {
-	content, err := assetFiles.ReadFile(path)
+func Asset(name string) (content []byte, ok bool) {
+	content, err := assetFiles.ReadFile(name)
 	return content, err == nil
 }

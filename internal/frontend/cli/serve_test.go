@@ -218,7 +218,7 @@ func (s *served) freshBuild() (files map[string]string, failure string) {
 }
 
 // added is what the server adds to a page: its script, and the findings.
-var added = regexp.MustCompile(`<script src="/-/live.js" data-seen="[^"]*" defer></script>\n?|<details class="findings"(?s:.*?)</details>\n`)
+var added = regexp.MustCompile(`<script src="/-/live.js" data-seen="[^"]*" defer></script>\n?|\n *<details class="findings"(?s:.*?)</details>\n`)
 
 func (s *served) differsFrom(site map[string]string, failure string) string {
 	if failure != "" {

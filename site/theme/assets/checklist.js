@@ -32,7 +32,7 @@
     const names = `${section.title} ${id ?? ""}`;
     const summary = all(":scope > :is(p, .text)", element);
     const violations = all(":scope > .breaks > li", element).map((row) => {
-      const text = `${names} ${row.dataset.id} ${row.firstChild.textContent}`;
+      const text = `${names} ${row.dataset.id} ${row.firstElementChild.textContent}`;
       return { row, id: row.dataset.id, text, box: addCheckbox(row) };
     });
     return {
@@ -55,11 +55,11 @@
   function addCheckbox(row) {
     const box = document.createElement("input");
     box.type = "checkbox";
-    box.ariaLabel = `Found: ${row.firstChild.textContent}`;
+    box.ariaLabel = `Found: ${row.firstElementChild.textContent}`;
     const label = document.createElement("label");
     label.className = "found js-only";
     label.append(box);
-    row.firstChild.after(label);
+    row.firstElementChild.after(label);
     return box;
   }
 

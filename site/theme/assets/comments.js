@@ -72,7 +72,7 @@ const comments = (() => {
   }
 
   function violation(row) {
-    return `${markdown(row.firstChild)} ${citation(row, codeSpan(row.dataset.id))}`;
+    return `${markdown(row.firstElementChild)} ${citation(row, codeSpan(row.dataset.id))}`;
   }
 
   // forItem returns the comment for one principle or violation.
