@@ -46,16 +46,34 @@ function partsOf(word) {
     });
 }
 
-// The first three patterns match evolve/evolution, compatible/compatibility, and idempotent/idempotency. Other
-// words lose a suffix only if a vowel and another letter remain, so "string" and "need" don't change.
-const ending =
-  /^(?:([a-z]*ol)(?:ve[sd]?|ving|utions?)|([a-z]+[ai]b)(?:l(?:es?|y)|ility)|([a-z]{3,}[ae]n)(?:t(?:s|ed|ing|ly)?|c(?:y|e[sd]?|ing))|([a-z]*?[aeiouy][a-z]+?)(?:e[sd]?|s|e?ing|ion(?:s|ed|ing)?)?)$/;
+// Each pattern captures a stem, and then lists its suffixes. The first pattern that matches a word is used.
+const suffixPatterns = [
+  // evolve, evolution
+  /^([a-z]*ol)(ve|ves|ved|ving|ution|utions)$/,
+  // compatible, compatibility
+  /^([a-z]+[ai]b)(le|les|ly|ility)$/,
+  // idempotent, idempotency
+  /^([a-z]{3,}[ae]n)(t|ts|ted|ting|tly|cy|ce|ces|ced|cing)$/,
+  // Other words lose a suffix only if a vowel and another letter remain, so "string" and "need" don't change.
+  /^([a-z]*?[aeiouy][a-z]+?)(e|es|ed|s|ing|eing|ion|ions|ioned|ioning)$/,
+];
+
+function removeSuffix(word) {
+  for (const pattern of suffixPatterns) {
+    const match = pattern.exec(word);
+    if (match) return match[1];
+  }
+  return word;
+}
+
+// stem returns the part that the forms of an English word share.
 function stem(word) {
-  const s = word
-    .replace(/([a-z]{3})ie[sd]?$/, "$1y")
-    .replace(ending, "$1$2$3$4")
-    .replace(/(..)([bdgmnprst])\2$|(....l)l$/, "$1$2$3");
-  return s.length < 3 || /[^a-z]/.test(word) ? word : s;
+  if (/[^a-z]/.test(word)) return word;
+  const withY = word.replace(/(...)(ie|ies|ied)$/, "$1y"); // retries, retry
+  const stemmed = removeSuffix(withY)
+    .replace(/(..)([bdgmnprst])\2$/, "$1$2") // stopped, stop
+    .replace(/(....)ll$/, "$1l"); // controlled, control
+  return stemmed.length < 3 ? word : stemmed;
 }
 function rootOf(word) {
   return stem(word).replace(/(...)y$/, "$1");
