@@ -324,3 +324,17 @@ func TestChecklistCopiesComments(t *testing.T) {
 		})
 	}
 }
+
+func TestDoesNotApply(t *testing.T) {
+	t.Parallel()
+	b := open(t, host(t, harborSite(t)), narrow)
+	b.visit(checklistPage + "?domain=lock")
+	const answer = `[data-id="lock P1"] [value=inapplicable]`
+	b.activate(`[data-id="lock P1"] [value=breached]`, enter)
+	b.activate(answer, " ")
+	b.check("the answer fits on a phone", inWindow(answer))
+	b.reload()
+	b.await(counter + ` === "1 of 3 marked"`)
+	b.check("the answer stays", `document.querySelector(`+quoted(answer)+`).ariaPressed === "true"`)
+	b.check("the comment counts it", `document.querySelector(".review-result pre").textContent.endsWith("no findings. Of these principles, 1 did not apply.")`)
+}

@@ -230,6 +230,7 @@
     const comment = comments.forReview({
       domains: [...new Set(touched.map((check) => check.section.title))],
       marked: touched.filter((check) => check.mark).length,
+      inapplicable: touched.filter((check) => check.mark === "inapplicable").length,
       findings: touched.filter(isFinding).map(entry),
       remarks: touched.filter((check) => hasNote(check) && !isFinding(check)).map(entry),
       orphans,

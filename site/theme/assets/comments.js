@@ -104,10 +104,11 @@ const comments = (() => {
   }
 
   // forReview returns the comment for a whole review. Remarks are the notes on checks that aren't findings.
-  function forReview({ domains, marked, findings, remarks, orphans }) {
+  function forReview({ domains, marked, inapplicable, findings, remarks, orphans }) {
     const scope = `${count(marked, "principle")} (${escape(domains.join(", "))})`;
     const result = findings.length ? count(findings.length, "finding") : "no findings";
     const paragraphs = domains.length ? [`I checked this change against ${scope}, and have ${result}.`] : [];
+    if (inapplicable) paragraphs[0] += ` Of these principles, ${inapplicable} did not apply.`;
     for (const [index, finding] of findings.entries()) paragraphs.push(listItem(`${index + 1}. `, finding));
     if (remarks.length) paragraphs.push("Other notes:");
     for (const remark of remarks) paragraphs.push(listItem("- ", remark));
