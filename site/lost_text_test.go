@@ -2,11 +2,16 @@ package site_test
 
 import (
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"unicode"
 
+	"golang.org/x/net/html"
+
 	"atelier/internal/base/longtest"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
 	"atelier/internal/parse"
@@ -17,7 +22,7 @@ import (
 
 // awkward has text in each place where a page abridges, replaces, or moves something.
 const awkward = `-- domains/ferry/first-principles.md --
-# Ferry
+# Ferry — Rules of the Sound
 
 Ferries cross the sound.
 
@@ -43,7 +48,7 @@ Words after the table of violations.
 
 A rule can be below another one.
 
-#### Hinges
+#### Hinges (P1, in winter)
 
 This belongs to the outer rule.
 
@@ -67,7 +72,7 @@ Count the people on board.
   But the list goes on.
 - Show the red light.
 
-### P5. Horns are Tested
+### P5. Horns are Tested (ISO-1234)
 
 Sound the horn in fog.
 
@@ -87,6 +92,18 @@ Sound the horn in fog.
 > Derives from P1. The header has a remark.
 
 See [the bolts](first-principles.md#bolts) and [the bent ones](first-principles.md#by-hand).
+
+## Checksums (SHA-256)
+
+## Cars (P1, except for bicycles)
+
+## Trucks (violates P3)
+
+## Buses (P1 Ramps are Locked, P4)
+
+## Trains (P1, D-069)
+
+## Boats (P3, cross-link ferry/first-principles)
 
 | Violation | Principle |
 |---|---|
@@ -113,14 +130,17 @@ Somebody wrote into the matrix.
 <!-- atelier:end -->
 `
 
-// TestNoSentenceIsDropped checks that all prose is on the page of its document or of its principle. Print pages and
-// Markdown copies don't count.
+// TestNoSentenceIsDropped checks that all prose is on the page of its document or of its principle, and also on the
+// print page of its domain. Markdown copies don't count.
 func TestNoSentenceIsDropped(t *testing.T) {
 	t.Run("awkward", func(t *testing.T) {
 		c := Load(t, Archive(awkward))
 		files := BuildCorpus(t, c, Archive(awkward), site.Options{})
 		Crawl(t, files, "")
 		requireProse(t, c, files, true)
+		if notes := Find(PageOf(t, files, "domains/ferry/decks.html"), "p", "class", "note"); len(notes) != 2 {
+			t.Errorf("got %d margin notes, want those for buses and boats", len(notes))
+		}
 		if len(Find(PageOf(t, files, "domains/ferry/p1.html"), "a", "href", "first-principles.html#A-note-1")) != 1 {
 			t.Error("the page of a principle doesn't link to its footnote")
 		}
@@ -137,19 +157,33 @@ func TestNoSentenceIsDropped(t *testing.T) {
 func requireProse(t *testing.T, c *corpus.Corpus, files []File, inGeneratedBlocks bool) {
 	t.Helper()
 	table := routes.Assign(c)
-	textOf := func(page string) string { return letters(TextOf(Only(t, PageOf(t, files, page), "main", "", ""))) }
+	mainOf := func(page string) *html.Node { return Only(t, PageOf(t, files, page), "main", "", "") }
 	for _, d := range c.Published().Documents {
-		shown := textOf(table.Document(d))
+		pages := []*html.Node{mainOf(table.Document(d))}
 		if d.Kind == corpus.KindFirstPrinciples {
 			for _, p := range d.Domain.Principles {
-				shown += textOf(routes.PrinciplePage(p))
+				pages = append(pages, mainOf(routes.PrinciplePage(p)))
 			}
 		}
-		for _, b := range d.Blocks {
-			isLabel := b.Kind == parse.HeadingBlock || (b.Table != nil && b.Row < 0)
-			if isLabel || (b.Generated && !inGeneratedBlocks) {
-				continue
+		requireOnPages(t, d, pages, inGeneratedBlocks)
+		if d.Domain != nil {
+			requireOnPages(t, d, []*html.Node{mainOf(routes.PrintPage(d.Domain))}, false)
+		}
+	}
+}
+
+func requireOnPages(t *testing.T, d *corpus.Document, pages []*html.Node, inGeneratedBlocks bool) {
+	t.Helper()
+	shown := letters(strings.Join(xslices.Map(pages, TextOf), ""))
+	headings := slices.Concat(xslices.Map(pages, headingsWithNotes)...)
+	for _, b := range d.Blocks {
+		switch {
+		case (b.Table != nil && b.Row < 0) || (b.Generated && !inGeneratedBlocks):
+		case b.Kind == parse.HeadingBlock:
+			if !slices.ContainsFunc(headings, func(heading string) bool { return hasAllWords(heading, b) }) {
+				t.Errorf("%s: no heading has all words of %q", d.Path, b.Prose.Text)
 			}
+		default:
 			for _, words := range betweenMentions(b) {
 				if !strings.Contains(shown, letters(words)) {
 					t.Errorf("%s:%d: the site lacks %q", d.Path, d.File.Line(b.Span.Start), words)
@@ -157,6 +191,29 @@ func requireProse(t *testing.T, c *corpus.Corpus, files []File, inGeneratedBlock
 			}
 		}
 	}
+}
+
+// headingsWithNotes returns the text of each heading of a page, together with its margin note.
+func headingsWithNotes(page *html.Node) (texts []string) {
+	for n := range page.Descendants() {
+		if slices.Contains([]string{"h1", "h2", "h3", "h4", "h5", "h6"}, n.Data) {
+			texts = append(texts, TextOf(n))
+		} else if slices.Contains(n.Attr, html.Attribute{Key: "class", Val: "note"}) {
+			texts[len(texts)-1] += TextOf(n)
+		}
+	}
+	return texts
+}
+
+var (
+	// replacedInHeading matches a path, which gets a name, and the end of a title that says only what kind it is.
+	replacedInHeading = regexp.MustCompile(`[a-z-]+/[a-z./-]+| — (First Principles|Derived Rules)$`)
+	word              = regexp.MustCompile(`\w+`)
+)
+
+func hasAllWords(text string, heading *parse.Block) bool {
+	words := word.FindAllString(replacedInHeading.ReplaceAllString(heading.Prose.Text, ""), -1)
+	return !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(strings.ToLower(text), strings.ToLower(w)) })
 }
 
 // betweenMentions returns the sentences of a block in pieces, because a page can show a name instead of a path.

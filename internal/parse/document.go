@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 	"strconv"
+	"strings"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
@@ -347,6 +348,11 @@ type Definition struct {
 	Malformed string
 	// ambiguous marks a heading that may only discuss the principle, and dropped one that does.
 	ambiguous, dropped bool
+}
+
+// WrittenTitle returns the title with the annotation of its heading.
+func (d *Definition) WrittenTitle() string {
+	return d.Title + strings.TrimPrefix(d.Section.Text, d.Section.Title)
 }
 
 // IDOf returns the id with another number, such as P7 for P4.

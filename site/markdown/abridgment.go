@@ -4,15 +4,14 @@ import (
 	"github.com/yuin/goldmark/ast"
 	extast "github.com/yuin/goldmark/extension/ast"
 
-	"atelier/internal/parse"
 	"atelier/site/markup"
 )
 
 // abridgedHeading writes the rest of a heading as a link, and then the summary. Its start tag is open.
-func (r *renderer) abridgedHeading(n *ast.Heading, sec *parse.Section, tag string, a *Abridgment, isTopLevel bool) {
+func (r *renderer) abridgedHeading(n *ast.Heading, tag string, a *Abridgment, isTopLevel bool) {
 	r.out.Start("a", markup.Attr("href", a.URL))
 	r.inLink++
-	r.headingText(n, sec)
+	r.inlines(n)
 	r.inLink--
 	r.out.End("a")
 	r.endBlock(tag)

@@ -132,7 +132,7 @@ func (r *renderer) heading(n *ast.Heading) {
 	sec := r.sections[start]
 	if sec == nil || !r.ownPage {
 		r.out.Start(tag)
-		r.headingText(n, sec)
+		r.inlines(n)
 		r.endBlock(tag)
 		return
 	}
@@ -157,15 +157,20 @@ func (r *renderer) heading(n *ast.Heading) {
 	for _, former := range r.page.FormerIDs(sec) {
 		r.out.Element("span", "", r.id(former))
 	}
+	note, hasAnnotation := r.page.MarginNote(sec)
+	if hasAnnotation {
+		r.clip = source.Span{Start: start, End: sec.Annotation.Start}
+	}
 	if abridgment == nil {
-		r.headingText(n, sec)
+		r.inlines(n)
 		label := markup.Attr("aria-label", "Link to this section")
 		r.out.Element("a", "#", markup.Class("anchor"), markup.Attr("href", "#"+id), label)
 		r.endBlock(tag)
 	} else {
-		r.abridgedHeading(n, sec, tag, abridgment, isTopLevel)
+		r.abridgedHeading(n, tag, abridgment, isTopLevel)
 	}
-	r.out.Append(r.page.MarginNote(sec))
+	r.clip = source.Span{}
+	r.out.Append(note)
 }
 
 func (r *renderer) headingTag(level int) string {
@@ -183,19 +188,6 @@ func (r *renderer) isHeader(quote ast.Node) bool {
 	return r.header != nil && quote.HasChildren() && nodeStart(quote.FirstChild()) == r.header.Span.Start
 }
 
-// headingText writes a heading without its annotation, because the margin note shows it.
-func (r *renderer) headingText(n *ast.Heading, sec *parse.Section) {
-	if sec != nil && r.clip.Len() == 0 {
-		line := n.Lines().At(0)
-		r.clip = source.Span{Start: line.Start, End: n.Lines().At(n.Lines().Len() - 1).Stop}
-		if sec.Annotation.Len() > 0 {
-			r.clip.End = sec.Annotation.Start
-		}
-		defer func() { r.clip = source.Span{} }()
-	}
-	r.inlines(n)
-}
-
 func (r *renderer) quote(n ast.Node) {
 	if r.isHeader(n) || r.alert(n) {
 		return
@@ -205,8 +197,7 @@ func (r *renderer) quote(n ast.Node) {
 	r.out.Append("</blockquote>\n")
 }
 
-// alertTypes are the types of GitHub's alerts.
-// alertClasses has the CSS classes for each type of alert.
+// alertClasses has the CSS classes for each type of GitHub's alerts.
 var alertClasses = map[string]string{
 	"note": "alert", "tip": "alert", "important": "alert", "warning": "alert warning", "caution": "alert caution",
 }

@@ -26,8 +26,9 @@ type Page interface {
 	FormerIDs(*parse.Section) []string
 	// Abridgment returns what the document's own page shows of a section, or nil to show it whole.
 	Abridgment(*parse.Section) *Abridgment
-	// MarginNote returns the block to show after a heading, or "".
-	MarginNote(*parse.Section) template.HTML
+	// MarginNote returns the block to show after a heading, or "". If it shows all that the heading's annotation says,
+	// hasAnnotation is true, and the heading leaves the annotation out.
+	MarginNote(*parse.Section) (note template.HTML, hasAnnotation bool)
 
 	// Passages returns the parts in which to show the paragraph that starts at an offset, or nil to show it whole.
 	Passages(start int) []Passage

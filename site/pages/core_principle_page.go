@@ -26,7 +26,7 @@ type corePage struct {
 
 func (s *builder) core(core *corpus.Core) view {
 	url := routes.CorePage(core)
-	v := &corePage{frame: s.frame(url, "core-principle", core.Title, inMatrix)}
+	v := &corePage{frame: s.frame(url, "core-principle", core.WrittenTitle(), inMatrix)}
 	v.Title = core.ID() + " " + catalog.Brief(core.Title)
 	v.Description = plaintext.Shorten(core.Lead().Text, 160)
 	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")

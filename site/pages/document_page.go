@@ -198,11 +198,10 @@ func (s *builder) header(v *documentPage, d *corpus.Document, url string) {
 	}
 }
 
-// headingOf renders the title of a document. Overviews and derived documents use their short name.
+// headingOf renders the title of a document, without one of the [titleSuffixes].
 func (s *builder) headingOf(d *corpus.Document, url string) template.HTML {
 	title, untitled := markdown.TitleSection(d.Document, s.DocumentTitle(d))
-	short := isOverview(d) || strings.HasSuffix(d.Title, derivedTitle)
-	if untitled || (title != nil && short) {
+	if untitled || (title != nil && slices.Contains(titleSuffixes, strings.TrimPrefix(title.Text, s.nameOf(d)))) {
 		return markup.Text(s.nameOf(d))
 	}
 	if title == nil {
@@ -211,8 +210,8 @@ func (s *builder) headingOf(d *corpus.Document, url string) template.HTML {
 	return s.prose(d, title.Block, url)
 }
 
-// derivedTitle is the suffix of a derived document's title.
-const derivedTitle = " — Derived Rules"
+// titleSuffixes only name the kind of a document.
+var titleSuffixes = []string{" — First Principles", " — Derived Rules"}
 
 // findingsWithin returns the findings that start in a part of a document. in is the path to show, or "".
 func (s *builder) findingsWithin(d *corpus.Document, part source.Span, in string) []finding {
@@ -243,11 +242,15 @@ func (s *builder) findingsOf(d *corpus.Document, def *parse.Definition, trace *c
 // contents lists the second-level headings of a document.
 func (s *builder) contents(d *corpus.Document) []row {
 	var out []row
-	rendered := s.renderable(d)
+	rendered := s.place(d, s.DocumentURL(d))
 	guidesAt := 0 // they follow the last principle
 	for _, sec := range d.Sections {
 		if rendered.Level(sec) == 2 && !sec.Block.Generated {
-			out = append(out, row{Text: catalog.Brief(sec.Title), URL: "#" + url.PathEscape(s.HeadingAnchor(d, sec))})
+			title := sec.Title
+			if sec.Annotated() && rendered.annotationLinks(sec) == "" {
+				title = sec.Text
+			}
+			out = append(out, row{Text: catalog.Brief(title), URL: "#" + url.PathEscape(s.HeadingAnchor(d, sec))})
 		}
 		if s.Heading(d, sec).Principle != nil {
 			guidesAt = len(out)

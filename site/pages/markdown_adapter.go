@@ -129,41 +129,70 @@ func (p *placement) OwnURL(fragment string) string {
 // Passages implements [markdown.Page].
 func (p *placement) Passages(start int) []markdown.Passage { return p.passages[start] }
 
-// MarginNote implements [markdown.Page]. It links to everything that the heading defines or refers to.
-func (p *placement) MarginNote(sec *parse.Section) template.HTML {
-	var w markup.Writer
+// MarginNote implements [markdown.Page]. It links to the page that the heading defines, and to its annotation.
+func (p *placement) MarginNote(sec *parse.Section) (note template.HTML, hasAnnotation bool) {
 	if def := p.s.Heading(p.doc, sec); def.Page != "" && def.Principle == nil {
-		row{Text: "Open its page →", URL: routes.Relative(p.url, def.Page, "")}.writeLink(&w)
+		note = row{Text: "Open its page →", URL: routes.Relative(p.url, def.Page, "")}.link()
 	}
-	seen := map[string]bool{}
-	for _, ref := range p.doc.ReferencesIn(sec.Annotation) {
-		if ref.Mention == nil {
-			continue
-		}
-		page, fragment, ok := p.s.target(ref)
-		if url := routes.Relative(p.url, page, fragment); ok && !seen[url] {
-			seen[url] = true
-			p.writeNoteLink(&w, ref, url)
-		}
+	links := p.annotationLinks(sec)
+	if note+links == "" {
+		return "", false
 	}
-	if w.HTML() == "" {
-		return ""
-	}
-	return `<p class="note">` + w.HTML() + "</p>\n"
+	return `<p class="note">` + note + links + "</p>\n", links != ""
 }
 
-func (p *placement) writeNoteLink(w *markup.Writer, ref *corpus.Reference, url string) {
-	switch {
-	case ref.Principle != nil:
-		row{Number: idIn(p.doc.Domain, ref.Principle), Text: catalog.Brief(ref.Principle.Title), URL: url}.writeLink(w)
-	case ref.Core != nil:
-		row{Number: ref.Core.ID(), Text: catalog.Brief(ref.Core.Title), URL: url}.writeLink(w)
-	case ref.Entry != nil && ref.Entry.Requires != "": // it only asks the author for an example or a table
-	case ref.Entry != nil:
-		row{Number: ref.Entry.ID, Text: catalog.Brief(ref.Entry.Title), URL: url, Class: "entry"}.writeLink(w)
-	case ref.Target != nil:
-		row{Text: p.s.titleFrom(ref.Target, p.doc.Domain), URL: url}.writeLink(w)
+// annotationLinks returns a link for each reference in the parentheses of a heading. It returns "" if they say
+// more than these links would, as "(P1, except for refunds)" and "(SHA-256)" do.
+func (p *placement) annotationLinks(sec *parse.Section) template.HTML {
+	written := p.doc.File.Slice(source.Span{Start: sec.Annotation.Start, End: sec.Span.End})
+	hasMarkup := sec.Annotated() && strings.ContainsAny(written, "[<~") // a link, a footnote, HTML, or deleted text
+	if !sec.Annotated() || sec.Title == "" || hasMarkup {
+		return ""
 	}
+	rest := sec.Text
+	skip := func(text string) { rest = strings.TrimLeft(strings.TrimPrefix(rest, text), " (),;/") }
+	skip(sec.Title)
+	var w markup.Writer
+	seen := map[row]bool{}
+	for _, ref := range p.doc.ReferencesIn(sec.Annotation) {
+		link := p.noteLink(ref)
+		if link.URL == "" {
+			return ""
+		}
+		if link.Number == crossLink {
+			skip(crossLink)
+		}
+		skip(ref.Text)
+		skip(link.Text)
+		if !seen[link] {
+			seen[link] = true
+			link.writeLink(&w)
+		}
+	}
+	if rest != "" {
+		return ""
+	}
+	return w.HTML()
+}
+
+const crossLink = "cross-link"
+
+// noteLink returns the zero value if a note can't show a reference.
+func (p *placement) noteLink(ref *corpus.Reference) row {
+	page, fragment, ok := p.s.target(ref)
+	url := routes.Relative(p.url, page, fragment)
+	switch {
+	case !ok:
+	case ref.Principle != nil:
+		return row{Number: idIn(p.doc.Domain, ref.Principle), Text: catalog.Brief(ref.Principle.Title), URL: url}
+	case ref.Core != nil:
+		return row{Number: ref.Core.ID(), Text: catalog.Brief(ref.Core.Title), URL: url}
+	case ref.Entry != nil:
+		return row{Number: ref.Text, Text: catalog.Brief(ref.Entry.Title), URL: url, Class: "entry"}
+	case ref.Target != nil && fragment == "":
+		return row{Number: crossLink, Text: p.s.titleFrom(ref.Target, p.doc.Domain), URL: url}
+	}
+	return row{}
 }
 
 // Table implements [markdown.Page]. A hand-written table of the matrix becomes a grid.

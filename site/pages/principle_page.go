@@ -44,7 +44,7 @@ type breakRow struct {
 func (s *builder) principle(p *corpus.Principle, index int) view {
 	url := routes.PrinciplePage(p)
 	d := p.Domain
-	v := &principlePage{frame: s.frame(url, "principle", p.Title, inDomains)}
+	v := &principlePage{frame: s.frame(url, "principle", p.WrittenTitle(), inDomains)}
 	v.Title = catalog.Brief(p.Title) + " · " + catalog.DomainTitle(d) + " " + p.ID()
 	v.Description = plaintext.Shorten(p.Lead().Text, 160)
 	v.Crumbs = []row{{Text: catalog.DomainTitle(d), URL: s.documentLink(url, d.First)}, {Text: p.ID()}}
