@@ -153,6 +153,12 @@ func (p *Principle) Reason(core int) string {
 	return ""
 }
 
+// Reasons joins the [Principle.Reason] for each of its core principles.
+func (p *Principle) Reasons() string {
+	reasons := xslices.Filter(xslices.Map(p.CoreNumbers(), p.Reason), func(text string) bool { return text != "" })
+	return strings.Join(reasons, "; ")
+}
+
 // ID returns the id of the principle within its domain, such as "P4".
 func (p *Principle) ID() string { return p.Definition.ID }
 

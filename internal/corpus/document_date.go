@@ -69,7 +69,7 @@ func (c *Corpus) DateOf(name string) Date {
 }
 
 // HasRoadmap reports whether the corpus has a roadmap with phases. If so, each document of a domain has a date.
-func (c *Corpus) HasRoadmap() bool { return len(c.RoadmapPhases()) > 0 }
+func (c *Corpus) HasRoadmap() bool { return c.roadmapDates().byPath != nil }
 
 // roadmapDates are the dates that the roadmap gives to documents.
 type roadmapDates struct {
@@ -81,7 +81,7 @@ type roadmapDates struct {
 // readRoadmapDates ignores the status of phases. The phases of the earliest milestone count as one date, because the
 // first documents of a corpus are written together, and a roadmap often only sums them up.
 func (c *Corpus) readRoadmapDates() roadmapDates {
-	if !c.HasRoadmap() {
+	if len(c.RoadmapPhases()) == 0 {
 		return roadmapDates{}
 	}
 	phases := slices.SortedStableFunc(slices.Values(c.RoadmapPhases()), comparePhases)

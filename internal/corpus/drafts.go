@@ -86,6 +86,7 @@ func (c *Corpus) Hiding(hidden func(*Document) Visibility, changes []source.Chan
 	for _, d := range out.Documents {
 		d.hidden = hidden(d)
 	}
+	out.roadmapDates = c.roadmapDates // a hidden roadmap still decides which links are back-links
 	out.findDomains()
 	out.defineNames()
 	_ = out.resolveReferences(context.Background()) // it fails only if its context ends

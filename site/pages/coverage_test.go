@@ -45,3 +45,10 @@ Apply ferry P1.
 	wantHTML(t, files, "matrix/domain-coverage.html", `href="../languages/nim/locks.html">Nim</a></th><td class="right">1<`,
 		`<p class="small soft">For a language that has only guides`)
 }
+
+func TestGeneratedMatrixHasTheReasons(t *testing.T) {
+	files := Build(t, Archive("-- domains/tide/first-principles.md --\n# Tide\n\n"+
+		"### P1. One Datum\nName it. This derives from `C2 Clarity` (readers agree).\n\n### P2. One Clock\nUse UTC.\n\n"+
+		"## Trace\n\n| P-rule | Core | Why |\n|---|---|---|\n| P2 One Clock | C2 | No *guess* |\n"))
+	wantHTML(t, files, "matrix/principles-matrix.html", "One Datum</a><p>readers agree</p>", "One Clock</a><p>No <em>guess</em></p>")
+}

@@ -81,3 +81,12 @@ func TestWrappedReferences(t *testing.T) {
 		t.Errorf("lines are joined wrongly in %q", text)
 	}
 }
+
+func TestDerivationHeaderIsAboveTheText(t *testing.T) {
+	files := Build(t, Archive(Large+"-- domains/other/clocks.md --\n# Clocks\n\n"+
+		"> Derives from `domains/other/first-principles.md`. Applies P1. See the table below.\n\nText.\n"))
+	head := Only(t, PageOf(t, files, "domains/other/clocks.html"), "header", "class", "head")
+	if !strings.Contains(TextOf(head), "See the table below") {
+		t.Errorf("the top of the page has only %q", TextOf(head))
+	}
+}

@@ -39,7 +39,7 @@ const maxGridSize = 30
 type linkGrid struct {
 	Rows          groups[linkCell]
 	DomainsPerRow int
-	HasManifest   bool
+	HasDates      bool
 }
 
 type linkCell struct {
@@ -61,7 +61,7 @@ func (s *plan) linkGrid(url string) linkGrid {
 	}
 	domains := s.Corpus.Domains
 	perRow := (len(domains) + maxGridSize - 1) / maxGridSize
-	grid := linkGrid{HasManifest: s.Corpus.Manifest != nil, DomainsPerRow: perRow}
+	grid := linkGrid{HasDates: s.Corpus.Manifest != nil || s.Corpus.HasRoadmap(), DomainsPerRow: perRow}
 	columns := map[*corpus.Domain]int{}
 	for i, d := range domains {
 		columns[d] = i / perRow

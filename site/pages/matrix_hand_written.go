@@ -53,7 +53,7 @@ func (s *builder) handWrittenGrid(start int, page string) (template.HTML, bool) 
 			previous = p.Domain
 		}
 		last := &t.Groups[len(t.Groups)-1]
-		last.Entries = append(last.Entries, s.ruleWithReason(page, p, trace, t.Columns))
+		last.Entries = append(last.Entries, s.matrixRule(page, p, trace, t.Columns))
 	}
 	if len(t.Groups) == 1 && d.DomainAt(start) == previous { // the heading names it
 		t.Groups[0].Title = ""
@@ -89,15 +89,6 @@ func hasRemark(text string) bool { return remark.MatchString(text) }
 
 var remark = regexp.MustCompile(`\(\pL| [—–-] \pL`)
 
-// ruleWithReason returns a row of a grid, with the reason from a trace, which may be nil.
-func (s *builder) ruleWithReason(page string, p *corpus.Principle, trace *corpus.Trace, columns []row) matrixRule {
-	r := s.matrixRule(page, p, columns)
-	if trace != nil && trace.Why != "" {
-		r.Why = s.prose(trace.Document, trace.WhyCell, page)
-	}
-	return r
-}
-
 // remainingGrids renders a heading and a grid for each domain that has no hand-written rows.
 func (s *builder) remainingGrids(page string) template.HTML {
 	var w markup.Writer
@@ -108,7 +99,7 @@ func (s *builder) remainingGrids(page string) template.HTML {
 		}
 		var g group[matrixRule]
 		for _, p := range d.Principles {
-			g.Entries = append(g.Entries, s.ruleWithReason(page, p, p.Trace, columns))
+			g.Entries = append(g.Entries, s.matrixRule(page, p, p.Trace, columns))
 		}
 		w.Element("h2", catalog.DomainTitle(d), markup.Attr("id", "A-in-"+routes.DomainSlug(s.Corpus, d)))
 		w.Append(s.execute("matrix", matrixTable{Columns: columns, Groups: groups[matrixRule]{g}, Continues: true}))

@@ -10,6 +10,7 @@ import (
 	"atelier/internal/corpus"
 	"atelier/internal/feature/matrix"
 	"atelier/site/catalog"
+	"atelier/site/markup"
 	"atelier/site/nav"
 	"atelier/site/routes"
 )
@@ -141,12 +142,16 @@ type matrixRule struct {
 	row
 	// Cells are "p" for the first core principle of a principle, "o" for another one, or "".
 	Cells []string
-	// Why is the reason, if the matrix has hand-written rows.
-	Why template.HTML
+	Why   template.HTML
 }
 
-func (s *builder) matrixRule(page string, p *corpus.Principle, columns []row) matrixRule {
+// matrixRule returns a row with the reason from a trace, which may be nil, or else from the principle's text.
+func (s *builder) matrixRule(page string, p *corpus.Principle, trace *corpus.Trace, columns []row) matrixRule {
 	r := matrixRule{row: s.principleRow(page, p, fmt.Sprint(p.Number)), Cells: make([]string, len(columns))}
+	r.Why = markup.Text(p.Reasons())
+	if trace != nil && trace.Why != "" {
+		r.Why = s.prose(trace.Document, trace.WhyCell, page)
+	}
 	for i, n := range p.CoreNumbers() {
 		at := slices.IndexFunc(columns, func(c row) bool { return c.Number == fmt.Sprintf("C%d", n) })
 		if at >= 0 {
@@ -166,7 +171,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 		}
 		g := group[matrixRule]{ID: "A-in-" + routes.DomainSlug(s.Corpus, d), Title: catalog.DomainTitle(d)}
 		for _, p := range d.Principles {
-			g.Entries = append(g.Entries, s.matrixRule(page, p, t.Columns))
+			g.Entries = append(g.Entries, s.matrixRule(page, p, p.Trace, t.Columns))
 		}
 		t.Groups = append(t.Groups, g)
 	}

@@ -95,7 +95,7 @@ func TestCoveragePage(t *testing.T) {
 		}
 		rows = append(rows, strings.Join(cells, " "))
 	}
-	if want := []string{"Domain Principles C1 C2", "Sample 2 1 1", "Other 1 1 0", "All 3 2 1"}; !slices.Equal(rows, want) {
+	if want := []string{"Domain Principles C1 Correctness C2 Clarity", "Sample 2 1 1", "Other 1 1 0", "All 3 2 1"}; !slices.Equal(rows, want) {
 		t.Errorf("the table is %q, want %q", rows, want)
 	}
 }
@@ -165,5 +165,5 @@ func TestMarginNoteLinksToADecision(t *testing.T) {
 
 ## Ledger (D-001, D-002)
 `))
-	wantHTML(t, files, "domains/payments/books.html", `<p class="note"><a class="entry" href="../../review/decisions.html#d-002"><b>D-002</b>One ledger</a></p>`)
+	wantHTML(t, files, "domains/payments/books.html", `<p class="note"><a class="entry" href="../../review/decisions.html#d-002"><b>D-002</b>One ledger</a>`)
 }

@@ -255,8 +255,7 @@ func reason(p *corpus.Principle) string {
 		}
 		return parse.Escape(row.Why)
 	}
-	reasons := xslices.Filter(xslices.Map(p.CoreNumbers(), p.Reason), func(text string) bool { return text != "" })
-	return parse.Escape(strings.Join(reasons, "; "))
+	return parse.Escape(p.Reasons())
 }
 
 // coverage returns a table with each domain's principles per core, and its unused cores. It counts nothing that can
