@@ -165,7 +165,11 @@ func (b *builder) isIndex(name string) bool {
 }
 
 // indexOf returns the page of a folder: its index or README, or else the document next to it with the same name.
+// A language without principles of its own opens at its first-principles.md, like a domain.
 func (b *builder) indexOf(folder string) *corpus.Document {
+	if d := publishedDocument(b.corpus, config.PrinciplesOf(folder)); d != nil && d.Kind == corpus.KindGuide {
+		return d
+	}
 	if i := slices.IndexFunc(b.contents[folder], b.isIndex); i >= 0 {
 		return b.corpus.Document(b.contents[folder][i])
 	}
@@ -179,6 +183,12 @@ func (b *builder) placeFolder(folder string) *Node {
 	}
 	listed := b.indexOrder(folder)
 	n.Children = groupByHeading(b.placeRest(folder), listed)
+	namesake := publishedDocument(b.corpus, folder+".md")
+	if namesake != nil && namesake.Kind == corpus.KindGuide && !b.listed[namesake.Path] {
+		child := &Node{Label: namesake.Title} // otherwise, languages/go.md would be a second "Go" next to the folder
+		b.attach(child, namesake)
+		n.Children = appendNode(n.Children, child)
+	}
 	name := NameTitle(path.Base(folder))
 	if n.Document == nil || (len(n.Children) > 0 && !namesSection(n.Document.Title, name)) {
 		n.Label = name

@@ -3,6 +3,8 @@ package pages
 import (
 	"path"
 
+	"atelier/internal/base/config"
+	"atelier/internal/corpus"
 	"atelier/site/catalog"
 	"atelier/site/nav"
 )
@@ -29,21 +31,30 @@ func (s *builder) guideTiles(url string) groups[row] {
 	seen := map[string]bool{}
 	for _, d := range s.Corpus.Guides() {
 		collection := s.Corpus.CollectionOf(d)
-		node := s.Navigation().Node(d)
-		name := s.Corpus.GuideName(d)
-		entry := path.Join(collection, name)
+		start, name := s.startOfGuides(d)
+		node := s.Navigation().Node(start)
+		entry := path.Join(collection, s.Corpus.GuideName(d))
 		if node == nil || seen[entry] || len(seen) == maxDomains {
 			continue
 		}
 		seen[entry] = true
 		tile := s.nodeTile(node, url)
-		if path.Dir(d.Path) != collection {
-			tile.Text = nav.NameTitle(name)
-		}
+		tile.Text = name
 		title := collectionTitle(collection)
 		collections.add(title, title, tile)
 	}
 	return collections
+}
+
+// startOfGuides returns the first page and the name of the guides that share a [corpus.Corpus.GuideName] with d.
+func (s *plan) startOfGuides(d *corpus.Document) (start *corpus.Document, name string) {
+	folder := path.Join(s.Corpus.CollectionOf(d), s.Corpus.GuideName(d))
+	for _, name := range []string{config.PrinciplesOf(folder), folder + ".md"} {
+		if start := s.Corpus.Document(name); start != nil && start.Kind == corpus.KindGuide {
+			return start, s.ShortTitle(start)
+		}
+	}
+	return d, nav.NameTitle(path.Base(folder)) // its title may name only a topic
 }
 
 // collectionTitle returns the heading for the folder of a collection: "Languages" for "languages".

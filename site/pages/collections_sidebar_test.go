@@ -4,7 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/xslices"
+	"atelier/site"
 	. "atelier/site/sitetest"
 )
 
@@ -27,4 +29,22 @@ func TestSidebarIsGroupedByCollection(t *testing.T) {
 			t.Errorf("the %s has %q, want %q", list.class, got, want)
 		}
 	}
+}
+
+func TestHomeLeadsToPagesAndLanguages(t *testing.T) {
+	tree := Archive(Large + "-- apple.md --\n# Apple\n-- zebra.md --\n# Zebra\n" +
+		"-- languages/typescript/async.md --\n# Async\n" +
+		"-- languages/typescript/first-principles.md --\n# TypeScript — First Principles\n\nApply sample P1.\n")
+	c := Load(t, tree)
+	c.Config.Site.Nav = []config.NavEntry{{Target: "zebra.md"}, {Target: "apple.md"}}
+	files := BuildCorpus(t, c, tree, site.Options{})
+	Crawl(t, files, "")
+	home := PageOf(t, files, "index.html")
+	for tag, class := range map[string]string{"nav": "side", "dialog": "menu"} {
+		menu := Only(t, home, tag, "class", class)
+		if text := TextOf(menu); !strings.Contains(text, "Documents Zebra Apple") || strings.Contains(text, "Typescript") {
+			t.Errorf("the %s is %q", class, text)
+		}
+	}
+	Only(t, Only(t, home, "main", "", ""), "a", "href", "languages/typescript/first-principles.html")
 }

@@ -94,9 +94,7 @@ func (s *builder) home() view {
 	if tables := s.tableLinks(url); len(tables) > 0 {
 		p.Groups = append(p.Groups, homeGroup{Title: "How it fits together", Rows: tables})
 	}
-	if p.CoreURL == "" { // the sidebar of the core document leads to all others
-		p.Groups = append(p.Groups, s.homeContents()...)
-	}
+	p.MenuTree = s.homeTree()
 	p.Review = s.index.Checklists
 	p.Questions = s.homeQuestions(url)
 	return p

@@ -125,7 +125,7 @@ type frame struct {
 	Contents               []row
 	Findings               []finding
 	Previous, Next         row
-	// MenuTree has the items of the navigation tree for the menu on phones.
+	// MenuTree has the items of the navigation tree for the menu on phones, and for a sidebar without a tree.
 	MenuTree template.HTML
 }
 

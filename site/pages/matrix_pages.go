@@ -11,7 +11,6 @@ import (
 	"atelier/internal/feature/matrix"
 	"atelier/site/catalog"
 	"atelier/site/markup"
-	"atelier/site/nav"
 	"atelier/site/routes"
 )
 
@@ -247,8 +246,9 @@ func (s *builder) coverage(page, label string, domains []*corpus.Domain) coverag
 			Principles: len(d.Principles),
 			Cells:      make([]int, len(t.Columns)),
 		}
-		if d.First.Kind == corpus.KindGuide { // its title may name only a topic
-			r.Text = nav.NameTitle(d.Name)
+		if d.First.Kind == corpus.KindGuide {
+			start, name := s.startOfGuides(d.First)
+			r.row = row{Text: name, URL: s.documentLink(page, start)}
 		}
 		for _, p := range d.Principles {
 			for _, n := range p.CoreNumbers() {

@@ -57,15 +57,23 @@ func (s *builder) nodeLink(n *nav.Node, from string) row {
 	return row{Text: s.nodeLabel(n), URL: s.documentLink(from, n.Document)}
 }
 
-// homeContents lists the top level of the tree. Next to principles, it lists only the entries with ordinary pages,
-// because the site links to the others elsewhere.
+// homeTree returns the tree for the menu of the home page, without the entries that this page has elsewhere.
+func (s *builder) homeTree() template.HTML {
+	isNew := func(page *nav.Node) bool {
+		return page.Document.Kind != corpus.KindGuide && page.Document != s.Corpus.Core
+	}
+	entries := xslices.Filter(s.Navigation().Root.Children, func(n *nav.Node) bool {
+		return n.URL != "" || slices.ContainsFunc(n.Pages(), isNew)
+	})
+	var w markup.Writer
+	s.newTreeView(nil, routes.HomePage).writeChildren(&w, &nav.Node{Children: entries}, nil)
+	return w.HTML()
+}
+
+// homeContents lists the top level of the tree.
 func (s *builder) homeContents() []homeGroup {
 	var rows []row
-	isOrdinary := func(page *nav.Node) bool { return page.Document.Kind == corpus.KindPage }
 	for _, n := range s.Navigation().Root.Children {
-		if s.Corpus.HasDomains() && !slices.ContainsFunc(n.Pages(), isOrdinary) {
-			continue
-		}
 		tile := s.nodeTile(n, routes.HomePage)
 		if tile.URL != routes.HomePage || len(n.Children) > 0 {
 			rows = append(rows, tile)

@@ -165,5 +165,5 @@ func TestMarginNoteLinksToADecision(t *testing.T) {
 
 ## Ledger (D-001, D-002)
 `))
-	wantHTML(t, files, "domains/payments/books.html", `<p class="note"><a class="entry" href="../../review/decisions.html#d-002"><b>D-002</b>One ledger</a>`)
+	wantHTML(t, files, "domains/payments/books.html", `<b>D-001</b>Compare</a><a class="entry" href="../../review/decisions.html#d-002"><b>D-002</b>One ledger</a>`)
 }
