@@ -4,7 +4,6 @@ import (
 	"io/fs"
 	"regexp"
 	"slices"
-	"strings"
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/xslices"
@@ -14,9 +13,11 @@ import (
 var listedGlob = regexp.MustCompile(`(?:\{[^{}]*\}|[^,\s])(?:\{[^{}]*\}|[^,])*`)
 
 // DeclaredPaths returns the globs under "paths" in the front matter, including invalid ones.
-func (d *Document) DeclaredPaths() []string {
-	list := strings.Join(yamlStrings(d.Front.Values["paths"]), ",")
-	return xslices.Map(listedGlob.FindAllString(list, -1), config.CodeGlob)
+func (d *Document) DeclaredPaths() (globs []string) {
+	for _, list := range d.Front.Paths {
+		globs = append(globs, listedGlob.FindAllString(list.Text, -1)...)
+	}
+	return xslices.Map(globs, config.CodeGlob)
 }
 
 // Scope returns the globs of the code that a domain applies to. Without any, it applies to all source files.

@@ -1,10 +1,7 @@
 package corpus
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -31,38 +28,14 @@ const (
 // Visibility returns what the author chose for the document, usually in its front matter.
 func (d *Document) Visibility() Visibility {
 	switch {
-	case d.isDraft():
+	case d.Front.Draft, strings.Contains("/"+d.Path, "/_drafts/"):
 		return Draft
-	case d.frontMatterHas("unlisted", "true"):
+	case d.Front.Unlisted:
 		return Unlisted
-	case d.frontMatterHas("search", "false"):
+	case d.Front.Unsearched:
 		return Unsearched
 	}
 	return Listed
-}
-
-func (d *Document) frontMatterHas(key, value string) bool {
-	return d.Front.Values[key] != nil && fmt.Sprint(d.Front.Values[key]) == value
-}
-
-var (
-	// plusBlock matches front matter between "+++" lines, which GitHub shows as text.
-	plusBlock = regexp.MustCompile(`\A\+\+\+[ \t]*\n(?s:.*?)\n[ \t]*\+\+\+`)
-	// openBlock matches the first lines of front matter that is never closed.
-	openBlock = regexp.MustCompile(`\A(?:---|\+\+\+)[ \t]*\n(?:.+\n?)*`)
-	draftLine = regexp.MustCompile(`(?mi)^[ \t"']*(?:draft[ \t"':=]+true|published[ \t"':=]+false)\b`)
-)
-
-// isDraft also searches front matter that has a mistake or isn't YAML, because neither must publish a draft.
-func (d *Document) isDraft() bool {
-	isMarked := d.frontMatterHas("draft", "true") || d.frontMatterHas("Draft", "true") ||
-		d.frontMatterHas("published", "false")
-	if d.Front.Values == nil {
-		text := d.File.Text
-		block := cmp.Or(d.File.Slice(d.Front.Span), plusBlock.FindString(text), openBlock.FindString(text))
-		isMarked = draftLine.MatchString(block)
-	}
-	return isMarked || strings.Contains("/"+d.Path, "/_drafts/")
 }
 
 // Hiding connects the documents again for a site. hidden returns [Draft] or [Unlisted] for the documents to hide, and

@@ -8,7 +8,6 @@ import (
 
 	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/plaintext"
-	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
 )
@@ -91,26 +90,7 @@ func (r *resolver) registered(m *parse.Mention) *Reference {
 // readRequirements resolves the requirements listed in the front matter.
 func (r *resolver) readRequirements() {
 	d := r.d
-	key, ok := d.Front.Keys["requirements"]
-	if !ok {
-		return
-	}
-	at := key.End
-	var mentions []*parse.Mention
-	listed := strings.Join(yamlStrings(d.Front.Values["requirements"]), ",")
-	for text := range strings.SplitSeq(listed, ",") {
-		text = strings.TrimSpace(text)
-		i := strings.Index(d.File.Text[at:d.Front.Span.End], text)
-		m := parse.ID(text)
-		if m == nil || i < 0 {
-			continue
-		}
-		m.Span = source.Span{Start: at + i, End: at + i + len(text)}
-		at = m.Span.End
-		mentions = append(mentions, m)
-	}
-	parse.BoundRanges(d.File.Text, mentions)
-	for _, m := range mentions {
+	for _, m := range d.Front.Requirements {
 		ref := r.registered(m)
 		ref.From = d
 		ref.Mention = m

@@ -113,15 +113,6 @@ func (d *Document) markSectionContents() {
 	}
 }
 
-// FrontMatter is the metadata block at the top of a document.
-type FrontMatter struct {
-	Span source.Span
-	// Values are the values that goldmark-meta decoded.
-	Values map[string]any
-	// Keys is the location of each top-level key.
-	Keys map[string]source.Span
-}
-
 // A Section is a heading with the text up to the next heading of the same or a higher level.
 type Section struct {
 	// Block is the heading.

@@ -133,12 +133,6 @@ func (d *Document) readFrontMatter() int {
 		}
 		pairs = mapping.Values
 	}
-	d.Front.Keys = map[string]source.Span{}
-	for _, pair := range pairs {
-		token := pair.Key.GetToken()
-		at := yamlOffset(d.File, block.Start, token.Position)
-		d.Front.Keys[token.Value] = source.Span{Start: at, End: at + len(token.Value)}
-	}
 	pc := parser.NewContext()
 	metaReader.Parser().Parse(text.NewReader([]byte("---\n"+yamlText+"---\n")), parser.WithContext(pc))
 	values, err := meta.TryGet(pc)
@@ -146,8 +140,12 @@ func (d *Document) readFrontMatter() int {
 		d.problem("markdown/front-matter", block, "the front matter isn't valid YAML: "+firstLine(err.Error()), badYAML)
 		return body
 	}
-	d.Front.Values = values
-	d.checkFrontMatter(block.Start, pairs)
+	d.Front.values = values
+	d.Front.readSwitches()
+	r := &frontReader{Document: d, start: block.Start, anchors: map[string]yamlast.Node{}}
+	for _, pair := range pairs {
+		r.read(pair)
+	}
 	return body
 }
 

@@ -1,29 +1,105 @@
 package parse
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
+	"math"
 	"path"
+	"regexp"
+	"strconv"
 	"strings"
 
 	yamlast "github.com/goccy/go-yaml/ast"
 
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 )
 
-// frontKey describes the values that a known key accepts in addition to a string.
-type frontKey struct {
-	list   bool
-	number bool
+// FrontMatter is the metadata block at the top of a document. Only this package decides what its keys mean. If the
+// block isn't valid YAML, only Span and Draft are set.
+type FrontMatter struct {
+	// Span is empty if the file has no front matter.
+	Span source.Span
+
+	Description, Since, Status FrontText
+	// Aliases are old paths of the page, and Paths are globs of code. One text of Paths can list several.
+	Aliases, Paths []FrontText
+	// Requirements are register ids. They have no block.
+	Requirements []*Mention
+	// Order is the position in the navigation, or nil.
+	Order *float64
+	// Draft means "draft: true" or "published: false". In invalid YAML, either key is enough.
+	Draft bool
+	// Unlisted means "unlisted: true", and Unsearched means "search: false".
+	Unlisted, Unsearched bool
+
+	values map[string]any // as goldmark-meta decoded them
 }
 
-var frontKeys = map[string]frontKey{
-	"title":        {number: true},
-	"description":  {},
-	"since":        {number: true},
-	"status":       {},
-	"aliases":      {list: true},
-	"requirements": {list: true},
+// A FrontText is a string of the front matter, with its place. It is the zero value if the key is missing.
+type FrontText struct {
+	Text string
+	Span source.Span
+}
+
+// JSON returns all keys as an object, also those without a meaning. It returns nil if there aren't any.
+func (f *FrontMatter) JSON() json.RawMessage {
+	if len(f.values) == 0 {
+		return nil
+	}
+	object := map[string]any{}
+	for key, value := range f.values {
+		object[key] = jsonValue(value, 0)
+	}
+	text, _ := json.Marshal(object) // jsonValue leaves nothing that could fail
+	return text
+}
+
+// jsonValue converts a YAML value so that it can be encoded as JSON.
+func jsonValue(v any, depth int) any {
+	const deepest = 32 // YAML aliases can nest without limit
+	if depth > deepest {
+		return nil
+	}
+	switch v := v.(type) {
+	case map[any]any:
+		out := map[string]any{}
+		for k, e := range v {
+			out[fmt.Sprint(k)] = jsonValue(e, depth+1)
+		}
+		return out
+	case []any:
+		return xslices.Map(v, func(e any) any { return jsonValue(e, depth+1) })
+	case float64:
+		if math.IsNaN(v) || math.IsInf(v, 0) { // JSON has no such numbers
+			return fmt.Sprint(v)
+		}
+	}
+	return v
+}
+
+var (
+	// tomlBlock matches front matter between "+++" lines, which GitHub shows as text.
+	tomlBlock = regexp.MustCompile(`\A\+\+\+[ \t]*\n(?s:.*?)\n[ \t]*\+\+\+`)
+	// publicLine matches a line of such a block that says that the page isn't a draft.
+	publicLine = regexp.MustCompile(`(?mi)^[ \t]*(?:draft *= *false|published *= *(?:true|"?\d{4}-))`)
+	// looseBlock matches what the author may have meant as front matter: up to a closing line, or else to a blank one.
+	looseBlock = regexp.MustCompile(`\A(?:---|\+\+\+)[ \t]*\n(?:[^\n](?s:.*?)\n---|(?:.+\n?)*)`)
+	draftKey   = regexp.MustCompile(`(?mi)(?:^|[{,])[ \t"'-]*(?:draft|published)[ \t"']*(?:[:=]|true|false)`)
+)
+
+// mayBeDraft searches a text whose front matter isn't read, because a mistake must not publish a draft.
+func mayBeDraft(text string) bool {
+	if block := tomlBlock.FindString(text); block != "" {
+		return draftKey.MatchString(publicLine.ReplaceAllString(block, ""))
+	}
+	_, end, isOpen := frontMatterBlock(text)
+	if isOpen {
+		end = len(text)
+	}
+	return draftKey.MatchString(cmp.Or(text[:end], looseBlock.FindString(text)))
 }
 
 // AliasPage converts an alias, which is a root-relative Markdown or HTML path, to a page URL.
@@ -41,78 +117,121 @@ func AliasPage(alias string) (page string, ok bool) {
 	return name + ".html", true
 }
 
-// checkFrontMatter reports invalid values of known keys.
-func (d *Document) checkFrontMatter(at int, pairs []*yamlast.MappingValueNode) {
-	for _, pair := range pairs {
-		key := pair.Key.GetToken().Value
-		known, ok := frontKeys[key]
-		if !ok {
-			continue
+// A frontReader fills the [FrontMatter] of a document. Switches and numbers come from goldmark-meta. Strings come from
+// the syntax tree, because they need a place, and because an alias "off" isn't a switch.
+type frontReader struct {
+	*Document
+	start   int                     // the offset of the YAML
+	anchors map[string]yamlast.Node // the values that "*name" repeats
+}
+
+// read reads a top-level key that has strings.
+func (r *frontReader) read(pair *yamlast.MappingValueNode) {
+	for _, n := range yamlast.Filter(yamlast.AnchorType, pair) {
+		anchor := n.(*yamlast.AnchorNode)
+		r.anchors[anchor.Name.GetToken().Value] = r.plain(anchor.Value)
+	}
+	front := &r.Front
+	switch key := pair.Key.GetToken().Value; key {
+	case "title":
+		if title := r.text(key, pair.Value, "a string"); title.Text != "" {
+			r.Title = plaintext.OneLine(title.Text)
+			r.TitleSpan = title.Span
 		}
-		place := func(n yamlast.Node) source.Span {
-			token := n.GetToken()
-			start := yamlOffset(d.File, at, token.Position)
-			end := d.File.LineSpan(d.File.Line(start)).End
-			written := strings.TrimSpace(token.Origin)
-			if written != "" && strings.HasPrefix(d.File.Text[start:end], written) {
-				end = start + len(written)
-			}
-			return source.Span{Start: start, End: end}
+	case "description":
+		front.Description = r.text(key, pair.Value, "a string")
+	case "since":
+		front.Since = r.text(key, pair.Value, "a string")
+	case "status":
+		front.Status = r.text(key, pair.Value, "a string")
+	case "aliases":
+		front.Aliases = r.texts(key, pair.Value)
+	case "paths":
+		front.Paths = r.texts(key, pair.Value)
+	case "requirements":
+		for _, list := range r.texts(key, pair.Value) {
+			r.readRequirements(list)
 		}
-		values := []yamlast.Node{plainNode(pair.Value)}
-		if list, isList := values[0].(*yamlast.SequenceNode); isList && known.list {
-			values = nil
-			for _, value := range list.Values {
-				values = append(values, plainNode(value))
-			}
+		BoundRanges(r.File.Text, front.Requirements)
+	}
+}
+
+// readSwitches reads the keys that aren't strings.
+func (f *FrontMatter) readSwitches() {
+	value := func(key string) string { return fmt.Sprint(f.values[key]) }
+	f.Draft = value("draft") == "true" || value("Draft") == "true" || value("published") == "false"
+	f.Unlisted = value("unlisted") == "true"
+	f.Unsearched = value("search") == "false"
+	if order, err := strconv.ParseFloat(value("order"), 64); err == nil {
+		f.Order = &order
+	}
+}
+
+// readRequirements reads ids with commas between them.
+func (r *frontReader) readRequirements(list FrontText) {
+	at := list.Span.Start
+	for item := range strings.SplitSeq(list.Text, ",") {
+		item = strings.TrimSpace(item)
+		m := ID(item)
+		if m == nil && item != "" {
+			r.problem("markdown/front-matter", list.Span,
+				fmt.Sprintf("the requirement “%s” must be a register id, such as ATELIER-97", item),
+				"correct or remove the value")
+			return
 		}
-		for _, value := range values {
-			text, isText := frontText(value, known.number)
-			if key == "title" && isText {
-				d.frontTitle(text, place(value))
-			}
-			switch {
-			case value == nil:
-			case !isText:
-				what := "a string"
-				if known.list {
-					what = "a string or a list of strings"
-				}
-				d.problem("markdown/front-matter", place(value),
-					fmt.Sprintf("“%s” in the front matter must be %s", key, what),
-					"use a string, in quotes if needed")
-			case key == "requirements":
-				for item := range strings.SplitSeq(text, ",") {
-					item = strings.TrimSpace(item)
-					if item != "" && ID(item) == nil {
-						d.problem("markdown/front-matter", place(value),
-							fmt.Sprintf("the requirement “%s” must be a register id, such as ATELIER-97", item),
-							"correct or remove the value")
-						break
-					}
-				}
-			}
+		if i := strings.Index(r.File.Text[at:max(at, r.Front.Span.End)], item); m != nil && i >= 0 {
+			m.Span = source.Span{Start: at + i, End: at + i + len(item)}
+			at = m.Span.End
+			r.Front.Requirements = append(r.Front.Requirements, m)
 		}
 	}
 }
 
-// frontTitle takes the title of the page from the front matter.
-func (d *Document) frontTitle(title string, at source.Span) {
-	title = plaintext.OneLine(title)
-	if title != "" {
-		d.Title = title
-		d.TitleSpan = at
+// texts reads a string or a list of strings, without the empty ones.
+func (r *frontReader) texts(key string, value yamlast.Node) (texts []FrontText) {
+	values := []yamlast.Node{value}
+	if list, isList := r.plain(value).(*yamlast.SequenceNode); isList {
+		values = list.Values
 	}
+	for _, value := range values {
+		if text := r.text(key, value, "a string or a list of strings"); text.Text != "" {
+			texts = append(texts, text)
+		}
+	}
+	return texts
 }
 
-// plainNode strips the anchor or tag from a YAML value. It returns nil for an alias or null.
-func plainNode(n yamlast.Node) yamlast.Node {
+// text reads a string. For another value, it reports that the key needs a kind of value.
+func (r *frontReader) text(key string, value yamlast.Node, kind string) FrontText {
+	value = r.plain(value)
+	if value == nil {
+		return FrontText{}
+	}
+	token := value.GetToken()
+	start := yamlOffset(r.File, r.start, token.Position)
+	span := source.Span{Start: start, End: r.File.LineSpan(r.File.Line(start)).End}
+	if i := strings.Index(r.File.Slice(span), token.Value); i >= 0 {
+		span = source.Span{Start: start + i, End: start + i + len(token.Value)}
+	}
+	text, isText := frontText(value, key == "title" || key == "since")
+	if !isText {
+		r.problem("markdown/front-matter", span, fmt.Sprintf("“%s” in the front matter must be %s", key, kind),
+			"use a string, in quotes if needed")
+		return FrontText{}
+	}
+	return FrontText{strings.TrimSpace(text), span}
+}
+
+// plain strips the anchor or tag from a YAML value, and resolves an alias. It returns nil for null.
+func (r *frontReader) plain(n yamlast.Node) yamlast.Node {
 	switch n := n.(type) {
 	case *yamlast.AnchorNode:
-		return plainNode(n.Value)
+		return r.plain(n.Value)
 	case *yamlast.TagNode:
-		return plainNode(n.Value)
-	case *yamlast.AliasNode, *yamlast.NullNode:
+		return r.plain(n.Value)
+	case *yamlast.AliasNode:
+		return r.anchors[n.Value.GetToken().Value]
+	case *yamlast.NullNode:
 		return nil
 	}
 	return n

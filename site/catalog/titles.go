@@ -48,16 +48,13 @@ func DomainTitle(d *corpus.Domain) string { return Brief(d.Title()) }
 
 // Describe returns the description from the front matter, or else the start of the document.
 func Describe(d *corpus.Document) string {
-	if text, ok := d.Front.Values["description"].(string); ok {
-		return text
-	}
-	return cmp.Or(plaintext.Shorten(d.Introduction(), 160), d.Title)
+	return cmp.Or(d.Front.Description.Text, plaintext.Shorten(d.Introduction(), 160), d.Title)
 }
 
 // Summary returns one sentence about a document: the description in its front matter, or else the first sentence
 // before its sections, or "". Unlike [Describe], it never returns text about only one part of the document.
 func Summary(d *corpus.Document) string {
-	if text, ok := d.Front.Values["description"].(string); ok {
+	if text := d.Front.Description.Text; text != "" {
 		return Brief(text)
 	}
 	for _, b := range d.Blocks {

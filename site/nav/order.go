@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"sort"
-	"strconv"
 	"strings"
 
 	"atelier/internal/base/source"
@@ -62,10 +61,8 @@ func (b *builder) position(name string) float64 {
 	if b.isIndex(name) {
 		return math.Inf(-1)
 	}
-	if d := cmp.Or(b.corpus.Document(name), b.indexOf(name)); d != nil {
-		if position, err := strconv.ParseFloat(fmt.Sprint(d.Front.Values["order"]), 64); err == nil {
-			return position
-		}
+	if d := cmp.Or(b.corpus.Document(name), b.indexOf(name)); d != nil && d.Front.Order != nil {
+		return *d.Front.Order
 	}
 	return math.Inf(1)
 }

@@ -68,13 +68,13 @@ func Assign(c *corpus.Corpus) *Table {
 		}
 	}
 	for _, d := range c.WithUnlisted() {
-		for _, text := range d.Aliases() {
-			page, ok := parse.AliasPage(text)
+		for _, alias := range d.Front.Aliases {
+			page, ok := parse.AliasPage(alias.Text)
 			if !ok {
 				continue // a rule reports this, or it is a URL of another site
 			}
 			if by := t.takenBy(page); by != "" {
-				t.clashes = append(t.clashes, Clash{Document: d, Alias: text, Wanted: page, By: by})
+				t.clashes = append(t.clashes, Clash{Document: d, Alias: alias.Text, Wanted: page, By: by})
 				continue
 			}
 			t.claim(page, "an alias of "+d.Path)

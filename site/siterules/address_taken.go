@@ -39,7 +39,7 @@ func siteAddressTaken(p *check.Pass) {
 
 // takenAlias reports an alias whose URL is already in use.
 func takenAlias(p *check.Pass, clash routes.Clash) {
-	for _, alias := range rules.AliasesOf(clash.Document) {
+	for _, alias := range clash.Document.Front.Aliases {
 		if page, ok := parse.AliasPage(alias.Text); !ok || page != clash.Wanted || alias.Text != clash.Alias {
 			continue
 		}

@@ -40,23 +40,14 @@ func cellMarkdown(d *corpus.Document) string {
 	return strings.NewReplacer(`\|`, `\|`, "|", `\|`).Replace(text)
 }
 
-// frontMatterText returns a string or a number from the front matter, or "".
-func frontMatterText(d *corpus.Document, key string) string {
-	switch value := d.Front.Values[key].(type) {
-	case string, int, float64:
-		return strings.TrimSpace(fmt.Sprint(value))
-	}
-	return ""
-}
-
 func manifestFrontMatterMismatch(p *check.Pass, row *corpus.ManifestRow, d *corpus.Document) {
-	since := frontMatterText(d, "since")
-	if since != "" && row.SinceCell != nil && !SameSince(since, row.SinceText) {
+	since := d.Front.Since
+	if since.Text != "" && row.SinceCell != nil && !SameSince(since.Text, row.SinceText) {
 		p.Report(frontMatterMismatch(p.Corpus.Manifest, d, "since", since, row.SinceText, row.SinceCell))
 	}
 	// Any other status in the manifest is wrong, because the document exists.
-	status := frontMatterText(d, "status")
-	if status != "" && row.Status == corpus.StatusComplete && !strings.EqualFold(status, row.Status) {
+	status := d.Front.Status
+	if status.Text != "" && row.Status == corpus.StatusComplete && !strings.EqualFold(status.Text, row.Status) {
 		p.Report(frontMatterMismatch(p.Corpus.Manifest, d, "status", status, row.Status, row.StatusCell))
 	}
 }
@@ -72,16 +63,13 @@ func SameSince(front, row string) bool {
 }
 
 func frontMatterMismatch(
-	m *corpus.Manifest, d *corpus.Document, key, value, listed string, cell *parse.Block,
+	m *corpus.Manifest, d *corpus.Document, key string, value parse.FrontText, listed string, cell *parse.Block,
 ) *diag.Diagnostic {
-	at := d.Front.Keys[key]
-	rest := source.Span{Start: at.End, End: lineAt(d.File, at.End).End}
-	found := diag.At(d.File, at, key).
-		Say("“%s” is “%s” in the front matter, but “%s” in the manifest", key, value, listed).
+	found := diag.At(d.File, value.Span, key).
+		Say("“%s” is “%s” in the front matter, but “%s” in the manifest", key, value.Text, listed).
 		Help("correct one of them, or remove the key from the front matter").
 		See(m.Document.File, CellSpan(cell), "its row in the manifest")
-	if listed != "" && strings.Contains(d.File.Slice(rest), value) {
-		found.Span = SpanOf(d.File, rest, value)
+	if listed != "" && value.Span.Len() == len(value.Text) { // it has no escapes or line breaks
 		found.Suggest("use the value from the manifest", found.Span, listed)
 	}
 	return found

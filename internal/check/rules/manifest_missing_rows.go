@@ -134,7 +134,7 @@ func (w *rowWriter) insert(documents []*corpus.Document) (edit diag.Edit, ok boo
 		values := map[string]string{
 			"path":   "`" + d.Path + "`",
 			"title":  cellMarkdown(d),
-			"since":  cmp.Or(frontMatterText(d, "since"), corpus.NoPhase),
+			"since":  cmp.Or(d.Front.Since.Text, corpus.NoPhase),
 			"status": corpus.StatusComplete,
 		}
 		text.WriteString("\n|")

@@ -2,8 +2,8 @@
 package modeljson
 
 import (
+	"encoding/json"
 	"fmt"
-	"math"
 	"slices"
 
 	"atelier/internal/base/source"
@@ -66,7 +66,7 @@ type DocumentModel struct {
 	Kind             corpus.Kind         `json:"kind"`
 	Domain           string              `json:"domain,omitempty"`
 	Title            string              `json:"title"`
-	FrontMatter      map[string]any      `json:"frontMatter,omitempty"`
+	FrontMatter      json.RawMessage     `json:"frontMatter,omitempty"`
 	DerivesFrom      string              `json:"derivesFrom,omitempty"`
 	AppliesPrimarily []string            `json:"appliesPrimarily,omitempty"`
 	AppliesAlso      []string            `json:"appliesAlso,omitempty"`
@@ -303,7 +303,7 @@ func domainModel(d *corpus.Domain) DomainModel {
 func documentModel(c *corpus.Corpus, d *corpus.Document) DocumentModel {
 	line := func(s source.Span) int { return d.File.Line(s.Start) }
 	out := DocumentModel{
-		Path: d.Path, Kind: d.Kind, Title: d.Title, FrontMatter: jsonMap(d.Front.Values), Headings: []HeadingModel{},
+		Path: d.Path, Kind: d.Kind, Title: d.Title, FrontMatter: d.Front.JSON(), Headings: []HeadingModel{},
 		Sections: []SectionModel{}, CodeBlocks: []CodeBlockModel{}, Tables: []TableModel{},
 		Violations: []ViolationModel{},
 	}
@@ -385,40 +385,6 @@ func coverageModel(d *corpus.Document, claim *parse.CoverageClaim) *CoverageMode
 		Of:        claim.Of,
 		Untouched: corpus.CoreIDs(untouched),
 	}
-}
-
-// jsonMap converts nested YAML maps so that they can be encoded as JSON.
-func jsonMap(values map[string]any) map[string]any {
-	if values == nil {
-		return nil
-	}
-	out := map[string]any{}
-	for k, v := range values {
-		out[k] = jsonValue(v, 0)
-	}
-	return out
-}
-
-func jsonValue(v any, depth int) any {
-	const deepest = 32 // YAML aliases can nest without limit
-	if depth > deepest {
-		return nil
-	}
-	switch v := v.(type) {
-	case map[any]any:
-		out := map[string]any{}
-		for k, e := range v {
-			out[fmt.Sprint(k)] = jsonValue(e, depth+1)
-		}
-		return out
-	case []any:
-		return xslices.Map(v, func(e any) any { return jsonValue(e, depth+1) })
-	case float64:
-		if math.IsNaN(v) || math.IsInf(v, 0) { // JSON has no such numbers
-			return fmt.Sprint(v)
-		}
-	}
-	return v
 }
 
 func names(mentions []*parse.Mention) []string {
