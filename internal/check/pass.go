@@ -1,7 +1,6 @@
 package check
 
 import (
-	"reflect"
 	"regexp"
 	"slices"
 	"sync"
@@ -28,30 +27,7 @@ type Pass struct {
 	runner      *runner
 	rule        *Rule
 	found       []*diag.Diagnostic
-	perDocument map[reflect.Type]any
-}
-
-// Shared computes a value once per check, and caches it by its type. Rules must not change it.
-func Shared[T any](p *Pass, derive func(*corpus.Corpus) T) T {
-	key := reflect.TypeFor[T]()
-	once, known := p.runner.shared.Load(key)
-	if !known {
-		c := p.runner.corpus
-		compute := sync.OnceValue(func() T { return derive(c) })
-		once, _ = p.runner.shared.LoadOrStore(key, compute)
-	}
-	return once.(func() T)()
-}
-
-// PerDocument is like [Shared], for a value that describes the document of the pass.
-func PerDocument[T any](p *Pass, derive func() T) T {
-	key := reflect.TypeFor[T]()
-	value, known := p.perDocument[key]
-	if !known {
-		value = derive()
-		p.perDocument[key] = value
-	}
-	return value.(T)
+	perDocument sync.Map // see [PerDocument]
 }
 
 // Known reports whether the catalog has a rule with that name.

@@ -16,6 +16,8 @@ type Rule struct {
 	Severity diag.Severity
 	// Tier says which errors withhold the findings.
 	Tier diag.Tier
+	// Blocks says which generators refuse to run after an error of the rule.
+	Blocks Blocks
 	// Summary is one lowercase sentence without a period.
 	Summary string
 	// Page is the Markdown documentation that explain, SARIF, and the site show.
@@ -36,6 +38,24 @@ type Rule struct {
 	// Inputs returns the parts of a corpus that the rule needs, so that deleting one can be reported. It may be nil.
 	Inputs func(*corpus.Corpus) []Input
 }
+
+// Blocks has, for each generator, the places at which an error would make its output wrong.
+type Blocks struct{ Matrix, Checklists Reach }
+
+// A Reach is a set of places in a corpus. Each one includes those before it.
+type Reach uint8
+
+// The reaches of errors.
+const (
+	Nowhere Reach = iota
+	// InContent is the text that a generator uses: the traces for the matrix, and the documents with principles or
+	// violations for the checklists.
+	InContent
+	// InFiles adds the rest of the files that it reads or writes.
+	InFiles
+	// Anywhere is the whole corpus, except for an ordinary page that can't be read.
+	Anywhere
+)
 
 // An Input is a part of a corpus without which some rules have nothing to check.
 type Input struct {

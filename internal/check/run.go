@@ -2,7 +2,6 @@ package check
 
 import (
 	"context"
-	"reflect"
 	"slices"
 	"sync"
 
@@ -112,14 +111,13 @@ func newRunner(c *corpus.Corpus, rules []*Rule, o Options) *runner {
 
 func (r *runner) newPass() *Pass {
 	return &Pass{
-		Corpus:      r.corpus,
-		Config:      r.corpus.Config,
-		Rules:       r.all,
-		Baseline:    r.Baseline,
-		Base:        r.Base,
-		Today:       r.Today,
-		runner:      r,
-		perDocument: map[reflect.Type]any{},
+		Corpus:   r.corpus,
+		Config:   r.corpus.Config,
+		Rules:    r.all,
+		Baseline: r.Baseline,
+		Base:     r.Base,
+		Today:    r.Today,
+		runner:   r,
 	}
 }
 

@@ -35,7 +35,7 @@ func undefinedAntiPattern(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnos
 	found := diag.At(ref.From.File, ref.Span, ref.Text).Say("unknown anti-pattern “%s”", ref.Text).
 		Help("correct the id, or add it to the anti-pattern register")
 	found.Group = ref.Text
-	found.Tier = diag.TierLinks // nothing is generated from a citation, so it must not stop a command
+	found.Tier = diag.TierLinks // no principle or table depends on an anti-pattern
 	if ref.Correction != "" {
 		a := c.AntiPattern(ref.Correction)
 		losesDomain := c.SlugDomain(ref.Text) != "" && c.SlugDomain(a.ID) == "" // the typo may be in the register

@@ -5,6 +5,16 @@ import (
 	"atelier/internal/check"
 )
 
+// These say where the errors of a rule block the generators. A rule without one of them blocks neither.
+var (
+	bothAnywhere   = check.Blocks{Matrix: check.Anywhere, Checklists: check.Anywhere}
+	bothInFiles    = check.Blocks{Matrix: check.InFiles, Checklists: check.InFiles}
+	bothInContent  = check.Blocks{Matrix: check.InContent, Checklists: check.InContent}
+	bothForTraces  = check.Blocks{Matrix: check.Anywhere, Checklists: check.InContent}
+	onlyMatrix     = check.Blocks{Matrix: check.InContent}
+	onlyChecklists = check.Blocks{Checklists: check.InContent}
+)
+
 // catalog lists every rule by its tier: an error withholds the findings of later tiers
 // at the same place.
 var catalog = []struct {
@@ -13,13 +23,17 @@ var catalog = []struct {
 }{
 	{diag.TierSource, []*check.Rule{
 		{Name: "markdown/duplicate-text", Severity: diag.Warning, Heuristic: true, Document: markdownDuplicateText,
+			Blocks:  bothInFiles,
 			Summary: "a document has the same text twice"},
 		{Name: "source/conflict-marker", Severity: diag.Error, Corpus: forward,
+			Blocks:         bothInFiles,
 			MeansUnchecked: true,
 			Summary:        "a merge conflict isn't resolved"},
 		{Name: "source/empty", Severity: diag.Error, Document: sourceEmpty,
+			Blocks:  bothInFiles,
 			Summary: "a document in a domain is empty"},
 		{Name: "source/unreadable", Severity: diag.Error, Corpus: forward,
+			Blocks:         bothAnywhere,
 			MeansUnchecked: true,
 			Summary:        "a file cannot be opened, isn't UTF-8, or exceeds a limit"},
 	}},
@@ -48,47 +62,62 @@ var catalog = []struct {
 	}},
 	{diag.TierStructure, []*check.Rule{
 		{Name: "markdown/broken-table", Severity: diag.Error, Document: markdownBrokenTable,
+			Blocks:  bothInFiles,
 			Summary: "a line doesn't fit its table"},
 		{Name: "markdown/unclosed-comment", Severity: diag.Error, Document: markdownUnclosedComment,
+			Blocks:         bothInFiles,
 			MeansUnchecked: true,
 			Summary:        "a comment is never closed, so the text after it disappears"},
 		{Name: "markdown/unclosed-fence", Severity: diag.Error, Document: markdownUnclosedFence,
+			Blocks:         bothInFiles,
 			MeansUnchecked: true,
 			Summary:        "a code block is never closed, so it swallows the text after it"},
 		{Name: "source/case-collision", Severity: diag.Error, Corpus: sourceCaseCollision,
+			Blocks:  bothInFiles,
 			Summary: "two paths differ only in capitalization"},
 		{Name: "source/reserved-name", Severity: diag.Warning, Document: sourceReservedName,
 			Summary: "a path isn't allowed on Windows"},
 	}},
 	{diag.TierDefinitions, []*check.Rule{
 		{Name: "format/unread-file", Severity: diag.Error, Corpus: formatUnreadFile,
+			Blocks:         bothInFiles,
 			MeansUnchecked: true,
 			Summary:        "a file that rules depend on is misnamed or ignored"},
 		{Name: "format/unread-text", Severity: diag.Error, Document: formatUnreadText, Corpus: unreadTraces,
+			Blocks:         bothInFiles,
 			MeansUnchecked: true,
 			Summary:        "a heading, table, or list item looks like part of the format, but isn't read"},
 		{Name: "table/duplicate", Severity: diag.Error, Document: fromSchema,
+			Blocks:  bothInFiles,
 			Summary: "a document, an id, or a violation has two rows"},
 		{Name: "principle/malformed-heading", Severity: diag.Info,
+			Blocks:   bothInFiles,
 			Document: eachDefinitionSet(principleMalformedHeading),
 			Summary:  "the heading of a principle doesn't have the form “### P4. Title”"},
 		{Name: "principle/missing-document", Severity: diag.Error, Corpus: principleMissingDocument,
+			Blocks:         bothAnywhere,
 			MeansUnchecked: true,
 			Summary:        "a file's principles aren't checked because of its name or location"},
 		{Name: "principle/none-defined", Severity: diag.Error, Document: principleNoneDefined,
+			Blocks:         bothInFiles,
 			MeansUnchecked: true,
 			Summary:        "a domain doesn't define any principles"},
 		{Name: "principle/out-of-sequence", Severity: diag.Error, Document: eachDefinitionSet(principleOutOfSequence),
+			Blocks:  bothInFiles,
 			Summary: "a principle number is skipped, repeated, or reused"},
 	}},
 	{diag.TierRows, []*check.Rule{
 		{Name: "principle/empty", Severity: diag.Warning, Document: principleUnwritten,
+			Blocks:  onlyChecklists,
 			Summary: "a principle has no text, or a placeholder as its statement or reason"},
 		{Name: "table/invalid-cell", Severity: diag.Error, Document: tableInvalidCell,
+			Blocks:  onlyMatrix,
 			Summary: "a cell is empty, is a placeholder, or has the wrong kind of value for its column"},
 		{Name: "trace/duplicate-row", Severity: diag.Error, Document: withMatrix(matrixDuplicateRows),
+			Blocks:  bothForTraces,
 			Summary: "a principle has two trace rows in one table"},
 		{Name: "trace/unknown-principle", Severity: diag.Error, Document: fromSchema,
+			Blocks:  bothForTraces,
 			Summary: "a trace row doesn't name a principle of its domain"},
 	}},
 	{diag.TierCitations, []*check.Rule{
@@ -97,18 +126,24 @@ var catalog = []struct {
 		{Name: "derivation/wrong-base", Severity: diag.Error, Document: eachHeader(derivationWrongBase),
 			Summary: "a derivation header doesn't name the principles file of its own domain"},
 		{Name: "principle/ambiguous-domain", Severity: diag.Warning, Document: principleAmbiguousDomain,
+			Blocks:  bothInContent,
 			Summary: "a citation could belong to either of two domains"},
 		{Name: "reference/title-mismatch", Severity: diag.Error, Corpus: reportTitles,
+			Blocks:  bothInContent,
 			Summary: "a principle or core principle is cited with the wrong title"},
 		{Name: "reference/undefined", Severity: diag.Error, Document: referenceUndefined,
+			Blocks:  bothInContent,
 			Summary: "the text names a principle, an anti-pattern, or an id that doesn't exist"},
 		{Name: "trace/no-core", Severity: diag.Error, Document: withMatrix(matrixRowsWithoutCore),
+			Blocks:  bothForTraces,
 			Summary: "a trace row doesn't name a core principle"},
 		{Name: "trace/no-reason", Severity: diag.Info, Document: fromSchema,
+			Blocks:  bothInContent,
 			Summary: "a trace row doesn't give a reason"},
 	}},
 	{diag.TierComparisons, []*check.Rule{
 		{Name: "format/leftover", Severity: diag.Error, Document: formatLeftover,
+			Blocks:  onlyMatrix,
 			Summary: "a list of ids contains text that atelier skips"},
 		{Name: "derivation/undeclared-principle", Severity: diag.Info, OptIn: true,
 			Document: eachHeader(derivationUndeclaredPrinciple),
@@ -121,21 +156,24 @@ var catalog = []struct {
 			Document: eachDefinitionSet(principleDuplicateTitle),
 			Summary:  "two principles in a domain have the same title"},
 		{Name: "trace/matrix-mismatch", Severity: diag.Error, Document: eachMatrix(traceMatrixMismatch),
+			Blocks:  bothForTraces,
 			Summary: "a row of the matrix disagrees with another trace"},
 		{Name: "trace/missing", Severity: diag.Error, Document: eachDomain(traceMissing),
+			Blocks:  bothForTraces,
 			Summary: "a principle has no trace"},
 		{Name: "trace/missing-row", Severity: diag.Error, Document: withMatrix(matrixMissingRows),
+			Blocks:  bothForTraces,
 			Summary: "a trace table or the matrix lacks a principle"},
 		{Name: "trace/missing-sentence", Severity: diag.Info, Document: eachDomain(traceMissingSentence),
 			Summary: "a principle has a trace row, but no “derives from” sentence"},
 		{Name: "trace/missing-table", Severity: diag.Info, Document: fromSchema,
 			Summary: "a domain has principles but no trace table"},
 		{Name: "trace/prose-mismatch", Severity: diag.Error, Document: eachDomain(traceProseMismatch),
+			Blocks:  bothForTraces,
 			Summary: "a principle's text and its trace row name different core principles"},
 		{Name: "violation/missing-table", Severity: diag.Info, Document: fromSchema,
 			Summary: "a document in a domain has no violation table"},
 	}},
-	{diag.TierGenerated, []*check.Rule{}},
 	{diag.TierLinks, []*check.Rule{
 		{Name: "derivation/missing-header", Severity: diag.Info, Document: derivationMissingHeader,
 			Summary: "a derived document has no derivation header"},

@@ -13,6 +13,8 @@ import (
 	"atelier/internal/parse"
 )
 
+var sharedAntiPatternHomes = check.NewShared(indexAntiPatternHomes)
+
 // contradictionsInRegisters compares the facts that the manifest and the registers repeat.
 func contradictionsInRegisters(p *check.Pass) {
 	for _, a := range p.Corpus.AntiPatterns {
@@ -213,7 +215,7 @@ func indexAntiPatternHomes(c *corpus.Corpus) antiPatternHomes {
 
 // compareAntiPatternHomes reports the anti-patterns that a document should explain, but never names.
 func compareAntiPatternHomes(p *check.Pass, d *corpus.Document) {
-	expected := check.Shared(p, indexAntiPatternHomes)[d.Path]
+	expected := sharedAntiPatternHomes.Get(p)[d.Path]
 	if len(expected) == 0 {
 		return
 	}

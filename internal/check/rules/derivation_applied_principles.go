@@ -67,9 +67,7 @@ type bodyUse struct {
 	named, headed map[*corpus.Principle]bool
 }
 
-func bodyUseOf(p *check.Pass, d *corpus.Document) *bodyUse {
-	return check.PerDocument(p, func() *bodyUse { return usesInBody(d) })
-}
+var bodyUses = check.NewPerDocument(func(_ *check.Pass, d *corpus.Document) *bodyUse { return usesInBody(d) })
 
 func usesInBody(d *corpus.Document) *bodyUse {
 	use := &bodyUse{
@@ -137,7 +135,7 @@ func titledPrinciple(ref *corpus.Reference) *corpus.Principle {
 }
 
 func derivationUndeclaredPrinciple(p *check.Pass, d *corpus.Document) {
-	use := bodyUseOf(p, d)
+	use := bodyUses.Get(p, d)
 	declared := declaredPrinciples(d)
 	for _, principle := range d.Domain.Principles {
 		if ref := use.first[principle]; ref != nil && !declared[principle] {
@@ -164,7 +162,7 @@ func declaredPrinciples(d *corpus.Document) map[*corpus.Principle]bool {
 }
 
 func derivationUnusedPrinciple(p *check.Pass, d *corpus.Document) {
-	done := maps.Clone(bodyUseOf(p, d).named)
+	done := maps.Clone(bodyUses.Get(p, d).named)
 	for _, m := range slices.Concat(d.Header.Primary, d.Header.Also) {
 		for _, principle := range principlesAt(d, m) {
 			if !done[principle] {

@@ -11,6 +11,8 @@ import (
 	"atelier/internal/corpus"
 )
 
+var sharedAcknowledgements = check.NewShared(acknowledgements)
+
 func backLinksIn(p *check.Pass, d *corpus.Document) {
 	for _, x := range d.Crossings() {
 		if p.Corpus.IsBackLink(d, x.OwnerPath) && x.Problem != corpus.NoAnchor {
@@ -141,7 +143,7 @@ func lacksSince(c *corpus.Corpus, d *corpus.Document) bool {
 }
 
 func linkUnusedAcknowledgement(p *check.Pass, d *corpus.Document) {
-	for _, a := range check.Shared(p, acknowledgements) {
+	for _, a := range sharedAcknowledgements.Get(p) {
 		if a.from != d {
 			continue
 		}

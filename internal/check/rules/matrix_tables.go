@@ -10,13 +10,11 @@ import (
 	"atelier/internal/corpus"
 )
 
-func matrixTables(p *check.Pass) []*corpus.MatrixTable {
-	return check.Shared(p, (*corpus.Corpus).MatrixTables)
-}
+var matrixTables = check.NewShared((*corpus.Corpus).MatrixTables)
 
 // unreadTraces reports the tables of the principles matrix whose rows name principles, but aren't traces.
 func unreadTraces(p *check.Pass) {
-	for _, t := range matrixTables(p) {
+	for _, t := range matrixTables.Get(p) {
 		if !t.HasUnreadTraces {
 			continue
 		}
@@ -42,23 +40,18 @@ func unreadTraces(p *check.Pass) {
 	}
 }
 
-// principlesInUnreadRows is the set of principles that an unread row of the matrix names.
-type principlesInUnreadRows map[*corpus.Principle]bool
-
-// mayBeTraced reports whether a principle has an unread row in the matrix. Then nobody knows that it has no trace.
-func mayBeTraced(p *check.Pass, principle *corpus.Principle) bool {
-	return check.Shared(p, func(*corpus.Corpus) principlesInUnreadRows {
-		named := principlesInUnreadRows{}
-		for _, t := range matrixTables(p) {
-			for _, row := range t.Unread {
-				for _, ref := range t.Document.ReferencesIn(row.Span) {
-					named[ref.Principle] = named[ref.Principle] || t.HasUnreadTraces
-				}
+// mayBeTraced has the principles with an unread row in the matrix. Nobody knows that they have no trace.
+var mayBeTraced = check.NewShared(func(c *corpus.Corpus) map[*corpus.Principle]bool {
+	named := map[*corpus.Principle]bool{}
+	for _, t := range c.MatrixTables() {
+		for _, row := range t.Unread {
+			for _, ref := range t.Document.ReferencesIn(row.Span) {
+				named[ref.Principle] = named[ref.Principle] || t.HasUnreadTraces
 			}
 		}
-		return named
-	})[principle]
-}
+	}
+	return named
+})
 
 func handWrittenCoverage(p *check.Pass) {
 	wrongTicks(p)
@@ -73,7 +66,7 @@ func missingCoverageRows(p *check.Pass) {
 		domain   *corpus.Domain
 	}
 	has := map[row]bool{}
-	for _, t := range matrixTables(p) {
+	for _, t := range matrixTables.Get(p) {
 		for _, r := range t.Coverage {
 			has[row{t.Document, r.Domain}] = true
 		}
@@ -85,7 +78,7 @@ func missingCoverageRows(p *check.Pass) {
 			}
 		}
 	}
-	for _, t := range matrixTables(p) {
+	for _, t := range matrixTables.Get(p) {
 		for _, d := range p.Corpus.Domains {
 			if len(t.Coverage) > 0 && t.Coverage[0].Domain.Collection == d.Collection && !has[row{t.Document, d}] {
 				has[row{t.Document, d}] = true // one finding per file
@@ -101,7 +94,7 @@ func missingCoverageRows(p *check.Pass) {
 // wrongTicks compares the marks in the hand-written coverage tables with the traces.
 func wrongTicks(p *check.Pass) {
 	examples := map[*corpus.Domain]map[int]*corpus.Principle{} // a principle for each core principle
-	for _, t := range matrixTables(p) {
+	for _, t := range matrixTables.Get(p) {
 		for _, row := range t.Coverage {
 			if examples[row.Domain] == nil {
 				examples[row.Domain] = principlesByCore(row.Domain)

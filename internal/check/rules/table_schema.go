@@ -15,9 +15,13 @@ import (
 	"atelier/internal/parse"
 )
 
+var sharedTableTargets = check.NewShared(readTableTargets)
+
+var checkedTables = check.NewPerDocument(checkTables)
+
 // fromSchema is a rule whose findings come from the table schemas in [corpus.Schemas].
 func fromSchema(p *check.Pass, d *corpus.Document) {
-	checks := check.PerDocument(p, func() *tableChecks { return checkTables(p, d) })
+	checks := checkedTables.Get(p, d)
 	for _, found := range checks.found[p.Name()] {
 		p.Report(found)
 	}
@@ -51,7 +55,7 @@ type tableTargets struct {
 func checkTables(p *check.Pass, d *corpus.Document) *tableChecks {
 	t := &tableChecks{
 		corpus:       p.Corpus,
-		tableTargets: check.Shared(p, readTableTargets),
+		tableTargets: sharedTableTargets.Get(p),
 		found:        map[string][]*diag.Diagnostic{},
 		first:        map[uniqueValue]*tableCell{},
 	}

@@ -12,6 +12,8 @@ import (
 	"atelier/internal/parse"
 )
 
+var sharedPrincipleTitles = check.NewShared(readPrincipleTitles)
+
 // reference/title-mismatch compares the titles that citations give with the
 // heading, which defines the title.
 
@@ -83,7 +85,7 @@ type wrongTitle struct {
 func readTitles(p *check.Pass, d *corpus.Document) []*titleCitations {
 	given := d.GivenTitles()
 	var all []*titleCitations
-	principles := check.Shared(p, readPrincipleTitles)
+	principles := sharedPrincipleTitles.Get(p)
 	sets := map[*source.File]*titleChecker{}
 	byDefinition := map[*parse.Definition]*titleCitations{}
 	for _, ref := range d.References {

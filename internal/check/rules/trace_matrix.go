@@ -22,7 +22,7 @@ func traceMissing(p *check.Pass, d *corpus.Document) {
 	}
 	matrix := path.Join(p.Config.Matrix, corpus.MatrixFile)
 	untraced := xslices.Filter(domain.Principles, func(principle *corpus.Principle) bool {
-		return len(principle.InProse) == 0 && !mayBeTraced(p, principle)
+		return len(principle.InProse) == 0 && !mayBeTraced.Get(p)[principle]
 	})
 	if len(untraced) == len(domain.Principles) {
 		found := diag.At(d.File, missingTablePlace(d, "trace"), "").About(d.Path, matrix)
@@ -118,7 +118,7 @@ func matrixMissingRows(p *check.Pass, rows []*corpus.Trace) {
 		}
 		seen[domain] = true
 		for _, principle := range domain.Principles {
-			if len(principle.MatrixRows) > 0 || principle.IsDuplicate() || mayBeTraced(p, principle) {
+			if len(principle.MatrixRows) > 0 || principle.IsDuplicate() || mayBeTraced.Get(p)[principle] {
 				continue
 			}
 			p.Report(diag.At(row.Document.File, row.Row.Table.Header[0].Span, principle.Name()).

@@ -3,48 +3,31 @@ package generate
 import (
 	"slices"
 	"sort"
-	"strings"
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
+	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
 
-// traceRules report a trace that is missing, or that disagrees with another one.
-var traceRules = []string{
-	"trace/duplicate-row",
-	"trace/matrix-mismatch",
-	"trace/missing",
-	"trace/missing-row",
-	"trace/no-core",
-	"trace/prose-mismatch",
-	"trace/unknown-principle",
-}
+// Each rule declares how far its errors reach: see [check.Blocks]. This file decides whether an error is that near.
 
-// affectsTraces reports whether an error is in a trace, or keeps atelier from reading the traces or the blocks.
-func affectsTraces(c *corpus.Corpus, d *diag.Diagnostic) bool {
+func blocksMatrix(c *corpus.Corpus, d *diag.Diagnostic, blocks check.Blocks) bool {
 	document := c.Document(d.File.Path)
-	switch {
-	case slices.Contains(traceRules, d.Rule), hidesContent(document, d):
-		return true
-	case document == nil:
-		return false
-	case document.Kind == corpus.KindGuide && d.Tier == diag.TierCitations: // the table of languages counts them
-		return true
+	if document == nil || blocks.Matrix == check.Anywhere {
+		return blocks.Matrix == check.Anywhere && !isUnreadPage(document, d)
 	}
-	if row := document.TraceTable.RowAt(d.Span.Start); row != nil {
-		inReason := row.Why != "" && row.WhyCell.Span.Contains(d.Span.Start)
-		return d.Tier < diag.TierCitations || (d.Tier == diag.TierCitations && !inReason)
-	}
-	if isDerivedCore(document, d.Span.Start) {
-		return d.Tier <= diag.TierCitations
+	at := d.Span.Start
+	row := document.TraceTable.RowAt(at)
+	inReason := row != nil && row.Why != "" && row.WhyCell.Span.Contains(at)
+	if (row != nil && !inReason) || isDerivedCore(document, at) {
+		return blocks.Matrix >= check.InContent
 	}
 	definesPrinciples := document == c.Core || config.DomainOf(document.Path) != ""
 	isInput := definesPrinciples || document == c.Matrix || document.Kind == corpus.KindGenerated
-	isStructural := d.Tier <= diag.TierDefinitions && d.Tier != diag.TierIndependent
-	inViolation := document.ViolationRowAt(d.File.LineSpan(d.File.Line(d.Span.Start)).Start) != nil
-	return isInput && isStructural && (!inViolation || d.Tier == diag.TierSource)
+	inViolation := document.ViolationRowAt(d.File.LineSpan(d.File.Line(at)).Start) != nil
+	return isInput && !inViolation && blocks.Matrix == check.InFiles
 }
 
 // isDerivedCore reports whether an offset is in a core principle that a "derives from" sentence lists.
@@ -57,34 +40,29 @@ func isDerivedCore(d *corpus.Document, at int) bool {
 	return slices.ContainsFunc(defs[i].Section.DerivesFrom, func(m *parse.Mention) bool { return m.Span.Contains(at) })
 }
 
-// hidesContent reports whether an error means that a file may have principles or blocks that atelier doesn't see.
-// The document is nil if the file isn't one.
-func hidesContent(document *corpus.Document, d *diag.Diagnostic) bool {
-	if d.Rule == "source/unreadable" {
-		return document == nil || !document.IsOrdinaryPage()
-	}
-	return d.Rule == "principle/missing-document" || d.Rule == "generated/markers"
+// isUnreadPage reports whether an error is about an unreadable page that can't have principles or blocks. The document
+// is nil if the file isn't one.
+func isUnreadPage(document *corpus.Document, d *diag.Diagnostic) bool {
+	return d.Rule == "source/unreadable" && document != nil && document.IsOrdinaryPage()
 }
 
-// affectsChecklists reports whether an error would make the checklists wrong. For example, an undefined principle does
-// so in a document of a domain, but not in a runbook.
-func affectsChecklists(c *corpus.Corpus, d *diag.Diagnostic) bool {
+// blocksChecklists is true for an undefined principle in a document of a domain, for example, but not in a runbook.
+func blocksChecklists(c *corpus.Corpus, d *diag.Diagnostic, blocks check.Blocks) bool {
 	document := c.Document(d.File.Path)
-	isStructural := d.Tier <= diag.TierRows && d.Tier != diag.TierIndependent
 	switch {
-	case hidesContent(document, d):
-		return true
+	case blocks.Checklists == check.Anywhere:
+		return !isUnreadPage(document, d)
 	case document == nil, document.Kind == corpus.KindManifest, document.Kind == corpus.KindGenerated:
-		return isStructural && d.Tier < diag.TierRows
-	case !reads(document):
+		return blocks.Checklists == check.InFiles
+	case blocks.Checklists == check.InContent && slices.ContainsFunc(document.ReferencesIn(d.Span), namesEntry):
 		return false
 	}
-	group, _, _ := strings.Cut(d.Rule, "/")
-	// The checklists don't depend on anti-patterns, or on later errors, such as an unknown id of a decision.
-	isAntiPattern := func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToAntiPattern }
-	isWrongCitation := group == "reference" && d.Tier <= diag.TierCitations &&
-		!slices.ContainsFunc(document.ReferencesIn(d.Span), isAntiPattern)
-	return isStructural || isWrongCitation || group == "principle" || group == "trace"
+	return reads(document) && blocks.Checklists != check.Nowhere
+}
+
+// namesEntry reports whether a reference names an entry of a register. The checklists don't depend on those.
+func namesEntry(ref *corpus.Reference) bool {
+	return ref.Kind == corpus.ToAntiPattern || ref.Kind == corpus.ToID
 }
 
 // reads reports whether the checklists are made from a document.

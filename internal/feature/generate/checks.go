@@ -19,6 +19,7 @@ var Checks = check.Catalog{
 			Summary:  "the markers of a generated block are unpaired, misnamed, or misplaced",
 			Severity: diag.Error,
 			Tier:     diag.TierComparisons,
+			Blocks:   check.Blocks{Matrix: check.Anywhere, Checklists: check.Anywhere},
 			Document: unknownBlocks,
 			Corpus:   generatedMarkers,
 

@@ -12,6 +12,7 @@ import (
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
+	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/genblock"
 	"atelier/internal/feature/matrix"
@@ -27,8 +28,8 @@ type Generator struct {
 	folder        func(*config.Config) string
 	// needs reports whether a page that lacks a block must get it.
 	needs func(c *corpus.Corpus, block string) bool
-	// DependsOn reports whether an error would make the blocks wrong.
-	DependsOn func(*corpus.Corpus, *diag.Diagnostic) bool
+	// BlockedBy reports whether an error would make the blocks wrong, given what its rule declares.
+	BlockedBy func(*corpus.Corpus, *diag.Diagnostic, check.Blocks) bool
 	// Totals returns a line that counts the content of the blocks. It can be nil.
 	Totals func(*corpus.Corpus) string
 }
@@ -41,7 +42,7 @@ var Matrix = &Generator{
 	pages:     matrix.Pages,
 	folder:    func(c *config.Config) string { return c.Matrix },
 	needs:     matrix.Needs,
-	DependsOn: affectsTraces,
+	BlockedBy: blocksMatrix,
 	Totals:    matrix.Totals,
 }
 
@@ -53,7 +54,7 @@ var Checklists = &Generator{
 	pages:     review.Pages,
 	folder:    func(c *config.Config) string { return c.Review },
 	needs:     func(*corpus.Corpus, string) bool { return true },
-	DependsOn: affectsChecklists,
+	BlockedBy: blocksChecklists,
 }
 
 var generators = []*Generator{Matrix, Checklists}

@@ -26,17 +26,15 @@ type generatedBlocks struct {
 	matrix, review []*genblock.Block
 }
 
-func blocksOf(p *check.Pass) generatedBlocks {
-	return check.Shared(p, func(c *corpus.Corpus) generatedBlocks {
-		return generatedBlocks{matrix: matrix.Blocks(c), review: review.Blocks(c)}
-	})
-}
+var sharedBlocks = check.NewShared(func(c *corpus.Corpus) generatedBlocks {
+	return generatedBlocks{matrix: matrix.Blocks(c), review: review.Blocks(c)}
+})
 
 func generatedMarkers(p *check.Pass) {
 	for _, found := range p.Forward() {
 		found.About(found.File.Path)
 	}
-	blocks := blocksOf(p)
+	blocks := sharedBlocks.Get(p)
 	for _, b := range slices.Concat(blocks.matrix, blocks.review) {
 		if cell := b.HandWrittenTrace(); cell != nil {
 			p.Report(diag.At(b.Document.File, rules.CellSpan(cell), b.Name).
@@ -49,7 +47,7 @@ func generatedMarkers(p *check.Pass) {
 func generatedStale(p *check.Pass) {
 	staleMatrix(p)
 	staleAgentFiles(p)
-	for _, b := range blocksOf(p).review {
+	for _, b := range sharedBlocks.Get(p).review {
 		if b.ShouldRewrite() {
 			rows := b.Differences()
 			found := staleAt(b, rows[0])
@@ -137,7 +135,7 @@ func excerpts(a, b string) (string, string) {
 }
 
 func staleMatrix(p *check.Pass) {
-	for _, b := range blocksOf(p).matrix {
+	for _, b := range sharedBlocks.Get(p).matrix {
 		if b.ShouldRewrite() {
 			staleRows(p, b)
 		}
@@ -226,7 +224,7 @@ func matrixMissingDomain(p *check.Pass) {
 		return
 	}
 	listsPrinciples := func(b *genblock.Block) bool { return b.Name == matrix.Principles }
-	hasBlock := slices.ContainsFunc(blocksOf(p).matrix, listsPrinciples)
+	hasBlock := slices.ContainsFunc(sharedBlocks.Get(p).matrix, listsPrinciples)
 	missing := matrix.GeneratedDomains(c)
 	if hasBlock || len(missing) == 0 || len(d.Markers) > 2*len(d.Generated) || d.HidesText() {
 		return // broken markers and hidden text have their own findings

@@ -14,7 +14,7 @@ import (
 
 // contradictions compares the roadmap with the phases in the manifest and in the registers.
 func contradictions(p *check.Pass) {
-	l := check.Shared(p, Read)
+	l := sharedPlan.Get(p)
 	compareRequirementPhases(p, l)
 	compareEntryPhases(p, l)
 	if m := p.Corpus.Manifest; m != nil {

@@ -11,14 +11,16 @@ import (
 	"atelier/internal/parse"
 )
 
+var sharedPlan = check.NewShared(Read)
+
 func roadmapStatusMismatch(p *check.Pass) {
-	for _, problem := range check.Shared(p, Read).Conflicts() {
+	for _, problem := range sharedPlan.Get(p).Conflicts() {
 		p.Report(problem)
 	}
 }
 
 func roadmapUncoveredRequirement(p *check.Pass) {
-	l := check.Shared(p, Read)
+	l := sharedPlan.Get(p)
 	if len(l.Phases) == 0 {
 		return
 	}
@@ -73,7 +75,7 @@ func uncovered(l *Plan, r *Requirement, unnamed bool) *diag.Diagnostic {
 // roadmapUnknownPhase compares each Since with the roadmap. The roadmap may leave out phases before
 // its first one, and the milestones of planned documents.
 func roadmapUnknownPhase(p *check.Pass) {
-	l := check.Shared(p, Read)
+	l := sharedPlan.Get(p)
 	m := p.Corpus.Manifest
 	if m == nil || len(l.Phases) == 0 {
 		return
@@ -130,7 +132,7 @@ func missingDeliverables(p *check.Pass, d *corpus.Document) {
 	if d.Kind != corpus.KindRoadmap {
 		return
 	}
-	for _, phase := range check.Shared(p, Read).Phases {
+	for _, phase := range sharedPlan.Get(p).Phases {
 		for _, missing := range phase.Missing() {
 			if missing.Linked || !phase.Done() {
 				continue

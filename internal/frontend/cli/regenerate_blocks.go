@@ -7,6 +7,7 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/xslices"
+	"atelier/internal/check"
 	"atelier/internal/check/report"
 	"atelier/internal/feature/generate"
 	"atelier/internal/workspace"
@@ -52,7 +53,12 @@ func (o *generateOptions) run(ctx context.Context, _ []string) error {
 
 // checkInputs fails if the source of the blocks has errors that aren't in the baseline.
 func (o *generateOptions) checkInputs(ctx context.Context, s *workspace.Snapshot) error {
-	found, err := s.Errors(ctx, func(d *diag.Diagnostic) bool { return o.generator.DependsOn(s.Corpus(), d) })
+	blocks := map[string]check.Blocks{}
+	for _, rule := range workspace.Rules() {
+		blocks[rule.Name] = rule.Blocks
+	}
+	isBlocking := func(d *diag.Diagnostic) bool { return o.generator.BlockedBy(s.Corpus(), d, blocks[d.Rule]) }
+	found, err := s.Errors(ctx, isBlocking)
 	if err != nil || len(found) == 0 {
 		return err
 	}
