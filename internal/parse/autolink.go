@@ -96,13 +96,13 @@ func bareLinkStart(src string, at int) int {
 	before := src[max(0, at-maxUserName):at]
 	switch {
 	case src[at] == '@':
-		user := before[len(strings.TrimRight(before, letters+".+-_")):]
+		user := before[len(strings.TrimRight(before, alphanumerics+".+-_")):]
 		return at - len(strings.TrimLeft(user, ".+-_"))
 	case strings.HasPrefix(src[at:], "://"):
-		return at - len(before) + len(strings.TrimRight(before, letters))
+		return at - len(before) + len(strings.TrimRight(before, alphanumerics))
 	case src[at] == '.' && strings.HasSuffix(before, "www"):
 		start := at - len("www")
-		startsWord := start == 0 || !strings.ContainsAny(src[start-1:start], letters+"./-@")
+		startsWord := start == 0 || !strings.ContainsAny(src[start-1:start], alphanumerics+"./-@")
 		if startsWord {
 			return start
 		}
@@ -145,4 +145,4 @@ func removeTextFrom(parent ast.Node, start int, pc parser.Context) {
 	}
 }
 
-const letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
+const alphanumerics = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"

@@ -35,7 +35,7 @@ func (emojiParser) Trigger() []byte { return []byte{':'} }
 // Parse implements [parser.InlineParser].
 func (emojiParser) Parse(parent ast.Node, block text.Reader, _ parser.Context) ast.Node {
 	_, afterEmoji := parent.LastChild().(*Emoji)
-	if !afterEmoji && strings.ContainsRune(letters+":", block.PrecendingCharacter()) {
+	if !afterEmoji && strings.ContainsRune(alphanumerics+":", block.PrecendingCharacter()) {
 		return nil
 	}
 	line, segment := block.PeekLine()

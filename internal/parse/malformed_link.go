@@ -408,7 +408,7 @@ func spacedFile(destination string) bool {
 	}
 	extension := base[dot+1:]
 	const maxExtension = 5 // bytes
-	alphanumeric := strings.Trim(extension, letters) == ""
+	alphanumeric := strings.Trim(extension, alphanumerics) == ""
 	return len(extension) <= maxExtension && alphanumeric && strings.ContainsFunc(extension, unicode.IsLetter)
 }
 

@@ -66,7 +66,7 @@ func mathCloser(before rune, line []byte) string {
 		return "$$"
 	case line[1] == '`':
 		return "`$"
-	case strings.ContainsRune(letters, before): // US$5
+	case strings.ContainsRune(alphanumerics, before): // US$5
 		return ""
 	}
 	return "$"
@@ -105,7 +105,7 @@ func (s *mathScanner) scan(line string, from int) (end int, ok bool) {
 // For example, the second dollar sign ends "$x$ is", but not "$5 or $10" or "$HOME/$USER".
 func canCloseMath(before, after string) bool {
 	startsWord := before == "" || strings.ContainsAny(before[len(before)-1:], " \t(")
-	nameFollows := after != "" && strings.ContainsAny(after[:1], letters+"{($")
+	nameFollows := after != "" && strings.ContainsAny(after[:1], alphanumerics+"{($")
 	return !startsWord && !nameFollows
 }
 

@@ -40,7 +40,7 @@ const (
 // parseBudget is the remaining budget of a document.
 type parseBudget struct {
 	left      int
-	spent     int                // the offset at which the budget ran out, or -1
+	ranOutAt  int                // the offset at which the budget ran out, or -1
 	message   string             // the reason why it ran out
 	footnotes []*extast.Footnote // so far, with those that goldmark later drops from the tree
 	bars      int                // escaped pipes in table code spans so far
@@ -51,7 +51,7 @@ type parseBudget struct {
 }
 
 func newBudget(size int) *parseBudget {
-	return &parseBudget{left: baseBudget + budgetPerByte*size, spent: -1}
+	return &parseBudget{left: baseBudget + budgetPerByte*size, ranOutAt: -1}
 }
 
 var budgetKey = parser.NewContextKey()
@@ -59,24 +59,24 @@ var budgetKey = parser.NewContextKey()
 func budgetOf(pc parser.Context) *parseBudget { return pc.Get(budgetKey).(*parseBudget) }
 
 // spend deducts steps. If the budget runs out, it records the offset and the message for the finding.
-func (e *parseBudget) spend(steps, at int, message string) {
-	if e.exhausted() {
+func (budget *parseBudget) spend(steps, at int, message string) {
+	if budget.exhausted() {
 		return
 	}
-	e.left -= steps
-	if e.left < 0 {
-		e.spent = at
-		e.message = message
+	budget.left -= steps
+	if budget.left < 0 {
+		budget.ranOutAt = at
+		budget.message = message
 	}
 }
 
 // exhausted reports whether the budget has run out. goldmark can't be stopped, so each wrapper then skips its work.
-func (e *parseBudget) exhausted() bool {
-	return e.spent >= 0
+func (budget *parseBudget) exhausted() bool {
+	return budget.ranOutAt >= 0
 }
 
 // exhaust uses up the budget, because a limit is exceeded.
-func (e *parseBudget) exhaust(at int, message string) { e.spend(e.left+1, at, message) }
+func (budget *parseBudget) exhaust(at int, message string) { budget.spend(budget.left+1, at, message) }
 
 // boundedNesting limits the depth of blocks that contain other blocks.
 type boundedNesting struct{ parser.BlockParser }
@@ -99,9 +99,9 @@ func (b boundedNesting) Open(parent ast.Node, reader text.Reader, pc parser.Cont
 func (b boundedNesting) Continue(node ast.Node, reader text.Reader, pc parser.Context) parser.State {
 	line, segment := reader.PeekLine()
 	if util.IsBlank(line) {
-		e := budgetOf(pc)
-		e.spend(containerLineCost, segment.Start, "the document has too many blank lines in nested blocks")
-		if e.exhausted() {
+		budget := budgetOf(pc)
+		budget.spend(containerLineCost, segment.Start, "the document has too many blank lines in nested blocks")
+		if budget.exhausted() {
 			return parser.Close
 		}
 	}
@@ -128,14 +128,14 @@ func (b boundedMarks) Parse(parent ast.Node, block text.Reader, pc parser.Contex
 	if !ok {
 		return n
 	}
-	e := budgetOf(pc)
+	budget := budgetOf(pc)
 	if d.PreviousDelimiter == nil { // the first of its block
-		e.marks = 0
-		e.openers = e.openers[:0]
+		budget.marks = 0
+		budget.openers = budget.openers[:0]
 	}
-	steps := e.cost(d)
-	e.spend(steps, d.Segment.Start, "this paragraph has too many unmatched emphasis markers (* _ ~)")
-	if e.exhausted() { // make goldmark skip the marker
+	steps := budget.cost(d)
+	budget.spend(steps, d.Segment.Start, "this paragraph has too many unmatched emphasis markers (* _ ~)")
+	if budget.exhausted() { // make goldmark skip the marker
 		d.CanOpen = false
 		d.CanClose = false
 	}
@@ -144,20 +144,21 @@ func (b boundedMarks) Parse(parent ast.Node, block text.Reader, pc parser.Contex
 
 // cost estimates the steps to match a marker: one if the nearest opener fits, or else one for each
 // earlier marker.
-func (e *parseBudget) cost(d *parser.Delimiter) int {
-	last := len(e.openers) - 1
-	fitsLast := last >= 0 && e.openers[last].Char == d.Char && e.openers[last].OriginalLength == d.OriginalLength
+func (budget *parseBudget) cost(d *parser.Delimiter) int {
+	last := len(budget.openers) - 1
+	fitsLast := last >= 0 && budget.openers[last].Char == d.Char &&
+		budget.openers[last].OriginalLength == d.OriginalLength
 	switch {
 	case d.CanOpen && !d.CanClose:
-		e.openers = append(e.openers, d)
+		budget.openers = append(budget.openers, d)
 	case d.CanClose && !d.CanOpen && fitsLast:
-		e.openers = e.openers[:last]
-		e.marks--
+		budget.openers = budget.openers[:last]
+		budget.marks--
 		return 1
 	}
-	e.marks++
+	budget.marks++
 	if d.CanClose {
-		return e.marks
+		return budget.marks
 	}
 	return 1
 }
@@ -167,14 +168,15 @@ type boundedCode struct{ parser.InlineParser }
 
 // Parse implements [parser.InlineParser].
 func (b boundedCode) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
-	e := budgetOf(pc)
-	if e.exhausted() {
+	budget := budgetOf(pc)
+	if budget.exhausted() {
 		return nil
 	}
 	line, segment := block.Position()
 	n := b.InlineParser.Parse(parent, block, pc)
 	if n.Kind() != ast.KindCodeSpan {
-		e.spend(searchCost(parent, line, segment), segment.Start, "this paragraph has too many unmatched backticks")
+		budget.spend(searchCost(parent, line, segment), segment.Start,
+			"this paragraph has too many unmatched backticks")
 	}
 	return n
 }
@@ -189,15 +191,15 @@ type boundedTags struct{ parser.InlineParser }
 
 // Parse implements [parser.InlineParser].
 func (b boundedTags) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
-	e := budgetOf(pc)
-	if e.exhausted() {
+	budget := budgetOf(pc)
+	if budget.exhausted() {
 		return nil
 	}
 	n := b.InlineParser.Parse(parent, block, pc)
 	if tag, ok := n.(*ast.RawHTML); ok {
-		e.spend(tagCost, tag.Segments.At(0).Start, "the document has too many HTML tags")
+		budget.spend(tagCost, tag.Segments.At(0).Start, "the document has too many HTML tags")
 	}
-	if e.exhausted() {
+	if budget.exhausted() {
 		return nil
 	}
 	return n
@@ -225,9 +227,10 @@ func (b boundedReferences) Parse(parent ast.Node, block text.Reader, pc parser.C
 	if !bytes.HasPrefix(bytes.TrimPrefix(line, []byte("!")), []byte("[^")) {
 		return nil
 	}
-	e := budgetOf(pc)
-	e.spend(2*len(e.footnotes)+linesOf(parent)/linesPerStep, segment.Start, "the document has too many footnotes")
-	if e.exhausted() {
+	budget := budgetOf(pc)
+	budget.spend(2*len(budget.footnotes)+linesOf(parent)/linesPerStep, segment.Start,
+		"the document has too many footnotes")
+	if budget.exhausted() {
 		return nil
 	}
 	return b.InlineParser.Parse(parent, block, pc)
@@ -235,12 +238,12 @@ func (b boundedReferences) Parse(parent ast.Node, block text.Reader, pc parser.C
 
 // chargeForRows charges for padding a table's short rows, and reports whether the budget allowed it.
 func chargeForRows(rows *text.Segments, first, columns int, src []byte, pc parser.Context) bool {
-	e := budgetOf(pc)
+	budget := budgetOf(pc)
 	for i := first; i < rows.Len(); i++ {
 		row := rows.At(i)
 		cells := bytes.Count(row.Value(src), []byte("|")) + 1
-		e.spend(cellCost*max(0, columns-cells), row.Start, "this table has too many missing cells")
-		if e.exhausted() {
+		budget.spend(cellCost*max(0, columns-cells), row.Start, "this table has too many missing cells")
+		if budget.exhausted() {
 			return false
 		}
 		if !bytes.Contains(row.Value(src), []byte("`")) {
@@ -248,9 +251,9 @@ func chargeForRows(rows *text.Segments, first, columns int, src []byte, pc parse
 		}
 		// goldmark compares each escaped pipe in code with all the others.
 		escaped := bytes.Count(row.Value(src), []byte(`\|`))
-		e.bars += escaped
-		e.spend(2*escaped*e.bars, row.Start, "the document has too many escaped pipes in code")
-		if e.exhausted() {
+		budget.bars += escaped
+		budget.spend(2*escaped*budget.bars, row.Start, "the document has too many escaped pipes in code")
+		if budget.exhausted() {
 			return false
 		}
 	}
@@ -258,11 +261,11 @@ func chargeForRows(rows *text.Segments, first, columns int, src []byte, pc parse
 }
 
 // reportExhausted adds the finding for a budget that ran out.
-func (d *Document) reportExhausted(e *parseBudget) {
-	at := d.File.LineSpan(d.File.Line(e.spent))
-	at.Start = min(e.spent, at.End)
+func (d *Document) reportExhausted(budget *parseBudget) {
+	at := d.File.LineSpan(d.File.Line(budget.ranOutAt))
+	at.Start = min(budget.ranOutAt, at.End)
 	at.End = min(at.Start+1, at.End)
-	d.problem("source/unreadable", at, e.message, "split the text into smaller parts")
+	d.problem("source/unreadable", at, budget.message, "split the text into smaller parts")
 }
 
 // linesOf returns the number of lines of a block.
@@ -283,38 +286,38 @@ type boundedLinks struct {
 // Parse implements [parser.InlineParser].
 func (b boundedLinks) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
 	line, segment := block.PeekLine()
-	e := budgetOf(pc)
-	if line[0] == ']' && e.paidBlock != parent {
-		e.paidBlock = parent
-		e.spendOnLongLinks(linesOf(parent), segment.Start)
+	budget := budgetOf(pc)
+	if line[0] == ']' && budget.paidBlock != parent {
+		budget.paidBlock = parent
+		budget.spendOnLongLinks(linesOf(parent), segment.Start)
 	}
-	if e.exhausted() {
+	if budget.exhausted() {
 		return nil
 	}
 	n := b.InlineParser.Parse(parent, block, pc)
 	if line[0] != ']' {
 		if n != nil {
-			e.brackets++
+			budget.brackets++
 		}
-		if e.brackets > maxBrackets {
-			e.exhaust(segment.Start, fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets))
+		if budget.brackets > maxBrackets {
+			budget.exhaust(segment.Start, fmt.Sprintf("this paragraph has more than %d unclosed brackets", maxBrackets))
 		}
 		return n
 	}
-	e.brackets = max(0, e.brackets-1)
-	e.spend(linesOf(parent)/linesPerStep, segment.Start, "this paragraph has too many links")
+	budget.brackets = max(0, budget.brackets-1)
+	budget.spend(linesOf(parent)/linesPerStep, segment.Start, "this paragraph has too many links")
 	if bytes.HasPrefix(line, []byte("](")) && !isInlineLink(n) { // goldmark may have read the whole line
-		e.spend(len(line), segment.Start, "this paragraph has too many unclosed links")
+		budget.spend(len(line), segment.Start, "this paragraph has too many unclosed links")
 	}
 	excess := max(0, targetLength(n)-freeURLBytes)
-	e.spend(urlByteCost*excess, segment.Start, "the document uses very long link definitions too often")
+	budget.spend(urlByteCost*excess, segment.Start, "the document uses very long link definitions too often")
 	return n
 }
 
 // spendOnLongLinks charges for a paragraph whose lines may all belong to labels or titles. goldmark scans the
 // paragraph for each such line, and can't be stopped in between.
-func (e *parseBudget) spendOnLongLinks(lines, at int) {
-	e.spend(lines*lines/linesPerStep, at, "this paragraph with links has too many lines")
+func (budget *parseBudget) spendOnLongLinks(lines, at int) {
+	budget.spend(lines*lines/linesPerStep, at, "this paragraph with links has too many lines")
 }
 
 // CloseBlock implements [parser.CloseBlocker].

@@ -33,7 +33,7 @@ func (d *Document) WithDestinations(newDestination func(old string) (string, boo
 			const longestName = 40
 			name := attributeName.FindString(text[max(l.Whole.Start, l.Span.Start-longestName):l.Span.Start])
 			end := l.Span.End
-			if quote := strings.TrimLeft(name, letters+"-_= \t\n"); strings.HasPrefix(text[end:], quote) {
+			if quote := strings.TrimLeft(name, alphanumerics+"-_= \t\n"); strings.HasPrefix(text[end:], quote) {
 				replace(l.Span.Start-len(name), end+len(quote), "")
 			}
 		default:

@@ -74,7 +74,7 @@ func (s *builder) reviewOf(page string, domains []*review.Domain) view {
 	v.Description = "The principles to check a change against, and the violations to look for."
 	v.Styles = []string{"checklist.css"}
 	v.Scripts = []string{"words.js", "comments.js", "checklist.js"}
-	v.Twin = routes.Relative(page, routes.MarkdownURL(s.index.Checklists), "")
+	v.MarkdownURL = routes.Relative(page, routes.MarkdownURL(s.index.Checklists), "")
 	for _, d := range domains {
 		section := reviewDomain{
 			ID:         routes.DomainSlug(s.Corpus, d.Domain),
@@ -106,7 +106,7 @@ func (s *builder) principleCheck(v *reviewPage, p *review.Principle) check {
 	out.Lead = textWithCode(p.Lead.Text, p.Lead.Code)
 	if p.Lead.Continuation.Len() > 0 {
 		out.Continuation = s.part(d, p.Lead.Continuation, v.url)
-		v.allowDiagramsIn(out.Continuation)
+		v.allowDiagramsIn(d, p.Lead.Continuation)
 	}
 	return out
 }

@@ -29,7 +29,7 @@ func (s *builder) core(core *corpus.Core) view {
 	v := &corePage{frame: s.frame(url, "core-principle", core.WrittenTitle(), inMatrix)}
 	v.Title = core.ID() + " " + catalog.Brief(core.Title)
 	v.Description = plaintext.Shorten(core.Lead().Text, 160)
-	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
+	v.MarkdownURL = routes.Relative(url, routes.MarkdownURL(url), "")
 	v.Findings = s.findingsOf(core.Document, core.Definition, nil)
 	v.Crumbs = []row{{Text: "Core", URL: s.documentLink(url, core.Document)}, {Text: core.ID()}}
 	v.Side = s.coreSide(url)
@@ -39,7 +39,7 @@ func (s *builder) core(core *corpus.Core) view {
 		statement.End = b.Span.Start
 	}
 	v.Text = s.part(core.Document, statement, url)
-	v.allowDiagramsIn(v.Text)
+	v.allowDiagramsIn(core.Document, statement)
 	s.derivedRules(v, core, url)
 	return v
 }
@@ -98,5 +98,5 @@ func (s *builder) derivedRules(v *corePage, core *corpus.Core, url string) {
 	if v.Groups.Count() == 1 {
 		verb = "follows"
 	}
-	v.Follow = count(v.Groups.Count(), "principle") + " " + verb + " from it"
+	v.Follow = plaintext.Count(v.Groups.Count(), "principle") + " " + verb + " from it"
 }

@@ -58,8 +58,8 @@ func (s *builder) document(d *corpus.Document) view {
 		s.navigate(v.frame, d, url)
 	}
 	v.Description = catalog.Describe(d)
-	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
-	v.Findings = s.findingsWithin(d, source.Span{End: len(d.File.Text)}, "")
+	v.MarkdownURL = routes.Relative(url, routes.MarkdownURL(url), "")
+	v.Findings = s.findingsWithin(d, allOf(d), "")
 	v.ID = s.renderable(d).TitleID()
 	introduction, sections := s.articleParts(d, url)
 	if s.lacksMatrixBlock(d) {
@@ -73,16 +73,15 @@ func (s *builder) document(d *corpus.Document) view {
 	}
 	if v.Guides != nil || v.RowFilter != nil {
 		v.Introduction = introduction
-		v.allowDiagramsIn(v.Introduction)
 		introduction = ""
 	}
 	v.Text = introduction + sections
-	v.allowDiagramsIn(v.Text)
+	v.allowDiagramsIn(d, allOf(d))
 	v.Origin = s.originOf(d)
 	v.LinkedFrom = s.linkedFrom(d, url)
 	if d.Visibility() == corpus.Unlisted {
 		v.NoIndex = true
-		v.Twin = ""
+		v.MarkdownURL = ""
 		v.Checklist = ""
 	}
 	return v

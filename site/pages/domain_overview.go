@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -67,7 +68,7 @@ func (s *plan) describeDomain(d *corpus.Domain) string {
 		return summary
 	}
 	guides := xslices.Map(guidesOf(d), s.NameIn)
-	size := count(len(d.Principles), "principle")
+	size := plaintext.Count(len(d.Principles), "principle")
 	if len(guides) == 0 {
 		return size
 	}

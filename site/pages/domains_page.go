@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"atelier/internal/base/plaintext"
 	"atelier/site/routes"
 )
 
@@ -21,7 +22,8 @@ func (s *builder) domainsPage() view {
 	url := s.index.Domains
 	v := &domainsPage{frame: s.gatheredFrame(url, "domains", "Domains", inDomains)}
 	v.Groups = s.domainGroups(homeGroup{Title: "All domains"}, s.Corpus.Domains, url)
-	v.Lead = fmt.Sprintf("%s in %s.", count(len(s.Principles), "principle"), count(len(s.Corpus.Domains), "domain"))
+	v.Lead = fmt.Sprintf("%s in %s.", plaintext.Count(len(s.Principles), "principle"),
+		plaintext.Count(len(s.Corpus.Domains), "domain"))
 	v.Links = s.linkGrid(url)
 	return v
 }

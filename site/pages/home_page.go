@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"atelier/internal/base/plaintext"
-	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
+	"atelier/internal/feature/matrix"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markdown"
@@ -47,8 +47,8 @@ type chain struct {
 }
 
 type coreShare struct {
-	ID, Title, URL, Rules string
-	Share                 int // as a percentage of all rules
+	ID, Title, URL, Principles string
+	Share                      int // as a percentage of all rules
 }
 
 type homeGroup struct {
@@ -73,12 +73,12 @@ func (s *builder) home() view {
 		return p
 	}
 	if p.Headline == "" {
-		p.Headline = count(len(s.Principles), "engineering principle")
+		p.Headline = plaintext.Count(len(s.Principles), "engineering principle")
 		if s.allAreTraced() {
 			p.Headline += ", each with its reason"
 		}
 		if d := s.onlyDomain(); d != nil {
-			p.Headline = catalog.DomainTitle(d) + ": " + count(len(d.Principles), "principle")
+			p.Headline = catalog.DomainTitle(d) + ": " + plaintext.Count(len(d.Principles), "principle")
 		}
 	}
 	p.Lead = "Look up what went wrong, read the principle behind it, and check for it in your next review."
@@ -109,9 +109,9 @@ func (s *builder) homeText(p *homePage, d *corpus.Document) {
 	title, untitled := markdown.TitleSection(d.Document, s.DocumentTitle(d))
 	p.TitleInText = title == nil && !untitled
 	p.Text = s.articleOf(d, routes.HomePage)
-	p.allowDiagramsIn(p.Text)
-	p.Findings = s.findingsWithin(d, source.Span{End: len(d.File.Text)}, "")
-	p.Twin = routes.Relative(routes.HomePage, s.Routes.Markdown(d), "")
+	p.allowDiagramsIn(d, allOf(d))
+	p.Findings = s.findingsWithin(d, allOf(d), "")
+	p.MarkdownURL = routes.Relative(routes.HomePage, s.Routes.Markdown(d), "")
 }
 
 // allAreTraced reports whether every principle derives from a core principle.
@@ -155,7 +155,7 @@ func (s *builder) homeChain() *chain {
 // makesBetterChain reports whether a principle has a reason, and more sections than the best one so far. Both may
 // be nil.
 func (s *plan) makesBetterChain(p, best *corpus.Principle) bool {
-	if p == nil || len(p.CoreNumbers()) == 0 || isLanguage(p.Domain) {
+	if p == nil || len(p.CoreNumbers()) == 0 || matrix.IsLanguage(p.Domain) {
 		return false
 	}
 	return len(s.Corpus.SectionsOf(p)) > len(s.Corpus.SectionsOf(best))
@@ -230,11 +230,11 @@ func (s *builder) homeCores(p *homePage) {
 	for _, column := range columns {
 		n := derived[column.Number]
 		p.Cores = append(p.Cores, coreShare{
-			ID:    fmt.Sprintf("C%d", column.Number),
-			Title: catalog.Brief(column.Title),
-			URL:   routes.EscapePath(s.coreURL(column.Number)),
-			Rules: count(n, "principle"),
-			Share: 100 * n / max(len(s.Principles), 1),
+			ID:         fmt.Sprintf("C%d", column.Number),
+			Title:      catalog.Brief(column.Title),
+			URL:        routes.EscapePath(s.coreURL(column.Number)),
+			Principles: plaintext.Count(n, "principle"),
+			Share:      100 * n / max(len(s.Principles), 1),
 		})
 	}
 	if core := s.Corpus.Core; core != nil && len(p.Cores) > 0 {
@@ -281,7 +281,7 @@ func (s *builder) withGuides(groups []homeGroup) []homeGroup {
 func (s *builder) domainGroups(domains homeGroup, all []*corpus.Domain, url string) []homeGroup {
 	languages := homeGroup{Title: "Languages"}
 	for _, d := range all {
-		if isLanguage(d) {
+		if matrix.IsLanguage(d) {
 			languages.Rows = append(languages.Rows, s.domainRow(d, url))
 		} else {
 			domains.Rows = append(domains.Rows, s.domainRow(d, url))
@@ -348,5 +348,3 @@ func reviewedBy(d *corpus.Document, cell *parse.Block) []*corpus.Domain {
 	}
 	return domains
 }
-
-func count(n int, word string) string { return plaintext.Count(n, word) }

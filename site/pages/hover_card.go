@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
 	"atelier/site/catalog"
 	"atelier/site/markup"
@@ -21,7 +22,8 @@ func (s *plan) coreCard(number int) []markup.Attribute {
 			return newCard(core.ID(), core.Title, core.Lead().Text)
 		}
 		column, _ := s.Column(number)
-		text := "A core principle, and a reason for " + count(s.derivedCounts()[number], "principle") + " on this site."
+		text := "A core principle, and a reason for " +
+			plaintext.Count(s.derivedCounts()[number], "principle") + " on this site."
 		return newCard(fmt.Sprintf("C%d", number), column.Title, text)
 	})
 }

@@ -10,9 +10,10 @@ import (
 	"time"
 
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
-	"atelier/internal/feature/matrix"
+	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markup"
 	"atelier/site/routes"
@@ -120,21 +121,21 @@ type frame struct {
 
 	Crumbs []row
 	// These optional links lead to the Markdown version, the print version, and the review checklist.
-	Twin, Print, Checklist string
-	Side                   *side
-	Contents               []row
-	Findings               []finding
-	Previous, Next         row
+	MarkdownURL, Print, Checklist string
+	Side                          *side
+	Contents                      []row
+	Findings                      []finding
+	Previous, Next                row
 	// MenuTree has the items of the navigation tree for the menu on phones, and for a sidebar without a tree.
 	MenuTree template.HTML
 }
 
 // A side is the sidebar of a page.
 type side struct {
-	Title string
-	Up    *row
-	Links []row
-	Rules []row
+	Title      string
+	Up         *row
+	Links      []row
+	Principles []row
 	// Collections come last, each under its own heading.
 	Collections groups[row]
 	// Tree has the items of the navigation tree, which replace all other fields but the title.
@@ -157,12 +158,17 @@ const (
 		"base-uri 'none'; form-action 'self'"
 )
 
-// allowDiagramsIn relaxes the page's Content Security Policy if a text of the page contains a diagram.
-func (f *frame) allowDiagramsIn(text template.HTML) {
-	if strings.Contains(string(text), `<figure class="code diagram"`) {
+// allowDiagramsIn relaxes the page's Content Security Policy if a part of a document that it shows has a diagram.
+func (f *frame) allowDiagramsIn(d *corpus.Document, part source.Span) {
+	isDiagram := func(code *parse.Fence) bool {
+		return code.Language == parse.DiagramLanguage && part.Contains(code.Span.Start)
+	}
+	if slices.ContainsFunc(d.Fences, isDiagram) {
 		f.Policy = diagramPolicy
 	}
 }
+
+func allOf(d *corpus.Document) source.Span { return source.Span{End: len(d.File.Text)} }
 
 // The entries of the top bar.
 const (
@@ -328,7 +334,7 @@ func around[T any](list []T, index int) []T {
 }
 
 // domainSide returns the sidebar for a page of a domain.
-func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
+func (s *builder) domainSide(d *corpus.Domain, url string, withPrinciples bool) *side {
 	out := &side{Title: catalog.DomainTitle(d)}
 	if s.index.Domains != "" {
 		out.Up = &row{Text: "All domains", URL: routes.Relative(url, s.index.Domains, "")}
@@ -337,14 +343,14 @@ func (s *builder) domainSide(d *corpus.Domain, url string, rules bool) *side {
 		link := row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.DocumentURL(doc) == url}
 		out.Links = append(out.Links, link)
 	}
-	if rules {
-		out.Rules = s.sideRules(d, url, 0)
+	if withPrinciples {
+		out.Principles = s.sidePrinciples(d, url, 0)
 	}
 	return out
 }
 
-// sideRules returns the sidebar's links to the principles of a domain, around the one with an index.
-func (s *plan) sideRules(d *corpus.Domain, url string, index int) []row {
+// sidePrinciples returns the sidebar's links to the principles of a domain, around the one with an index.
+func (s *plan) sidePrinciples(d *corpus.Domain, url string, index int) []row {
 	const maxTitleLength = 70
 	return xslices.Map(around(d.Principles, index), func(p *corpus.Principle) row {
 		return row{
@@ -369,9 +375,6 @@ func (s *builder) addSiteSide(f *frame) {
 		f.Side = s.collectionsSide(f.url)
 	}
 }
-
-// isLanguage reports whether a domain belongs to the collection of languages.
-func isLanguage(d *corpus.Domain) bool { return matrix.IsLanguage(d) }
 
 // render fills the template of a page.
 func (s *builder) render(v view, w io.Writer) error {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/matrix"
@@ -22,7 +23,7 @@ type gatheredPage struct {
 
 // generated renders a generated block from the model, so that it has links and accessible table headers.
 func (s *builder) generated(name, page string) template.HTML {
-	domains := slices.DeleteFunc(slices.Clone(s.Corpus.Domains), isLanguage)
+	domains := slices.DeleteFunc(slices.Clone(s.Corpus.Domains), matrix.IsLanguage)
 	switch name {
 	case matrix.Principles:
 		if routes.SplitsIndexPages(s.Corpus) { // the page of each domain has its rules
@@ -38,7 +39,7 @@ func (s *builder) generated(name, page string) template.HTML {
 		return s.execute("coverage", table)
 	case matrix.Languages:
 		guides := matrix.GuideLanguages(s.Corpus)
-		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.Domains, isLanguage), guides...))
+		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.Domains, matrix.IsLanguage), guides...))
 		if len(guides) > 0 {
 			table.Note = "For a language that has only guides, the row counts the principles that they cite."
 		}
@@ -120,7 +121,7 @@ func (s *builder) navigateMatrix(f *frame) {
 		return
 	}
 	for _, d := range s.Corpus.Domains {
-		if !isLanguage(d) && !d.HasMatrixRows() {
+		if !matrix.IsLanguage(d) && !d.HasMatrixRows() {
 			anchor := "#A-in-" + routes.DomainSlug(s.Corpus, d)
 			f.Contents = append(f.Contents, row{Text: catalog.DomainTitle(d), URL: anchor})
 		}
@@ -164,7 +165,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 	t := matrixTable{Columns: s.columns(page)}
 	languages := 0
 	for _, d := range s.Corpus.Domains {
-		if isLanguage(d) {
+		if matrix.IsLanguage(d) {
 			languages += len(d.Principles)
 			continue
 		}
@@ -175,7 +176,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 		t.Groups = append(t.Groups, g)
 	}
 	if languages > 0 {
-		t.Note = "This table omits " + count(languages, "language-specific principle") + "."
+		t.Note = "This table omits " + plaintext.Count(languages, "language-specific principle") + "."
 	}
 	if coverage := s.coverageURL(); coverage != "" {
 		t.All = routes.Relative(page, coverage, "")

@@ -49,8 +49,8 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Description = plaintext.Shorten(p.Lead().Text, 160)
 	v.Crumbs = []row{{Text: catalog.DomainTitle(d), URL: s.documentLink(url, d.First)}, {Text: p.ID()}}
 	v.Side = s.domainSide(d, url, false)
-	v.Side.Rules = s.sideRules(d, url, index)
-	v.Twin = routes.Relative(url, routes.MarkdownURL(url), "")
+	v.Side.Principles = s.sidePrinciples(d, url, index)
+	v.MarkdownURL = routes.Relative(url, routes.MarkdownURL(url), "")
 	v.Print = routes.Relative(url, routes.PrintPage(d), "")
 	v.Checklist = s.checklistLink(url, d)
 	v.Findings = s.findingsOf(p.Document, p.Definition, p.Trace)
@@ -62,7 +62,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	}
 	v.Origin = s.originOf(p.Document)
 	v.Text = s.statement(p, url)
-	v.allowDiagramsIn(v.Text)
+	v.allowDiagramsIn(p.Document, p.Statement)
 	v.Keeps = s.applyingSections(p, url)
 	v.Breaks = xslices.Map(s.ViolationsOf(p), func(v *catalog.Violation) breakRow { return s.breakRow(v, d, url) })
 	v.CitedBy = s.citedBy(p, url)

@@ -5,4 +5,7 @@
 //
 // The index records only where terms occur, so it is the same on every machine. All ranking happens in
 // client/rank.js. The client must split and fold words exactly as [Words] does, and the tests check that.
+//
+// A search library such as Pagefind would be much less code. But it needs a second program to build the index, and a
+// server to load it, while a site of atelier must also work from disk.
 package search

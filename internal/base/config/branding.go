@@ -80,39 +80,25 @@ func (b *Branding) values() []Value {
 	return append(values, Value{Key: "site.copy", Text: list(b.Copy)})
 }
 
-// branding reads a key below "site". If the key is unknown, the message may also suggest one of otherKeys.
-func (r *reader) branding(pair *ast.MappingValueNode, otherKeys []string) {
-	b := &r.config.Site.Branding
-	name := pair.Key.GetToken().Value
-	r.config.Origins["site."+name] = r.origin(pair.Key)
-	if name == "copy" {
-		r.each(pair.Value, func(n ast.Node) { b.Copy = append(b.Copy, r.siteFile(n, "site.copy", nil)) })
-		return
-	}
-	for _, key := range b.keys() {
-		if key.name == name {
-			*key.value = r.brandingValue(key, pair)
-			return
-		}
-		otherKeys = append(otherKeys, key.name)
-	}
-	r.unknownKey(pair.Key, name, " in site", append(otherKeys, "copy"))
+func (r *reader) copiedFiles(n ast.Node) {
+	site := &r.config.Site
+	r.each(n, func(n ast.Node) { site.Copy = append(site.Copy, r.siteFile(n, "site.copy", nil)) })
 }
 
-func (r *reader) brandingValue(key brandingKey, pair *ast.MappingValueNode) string {
+func (key brandingKey) read(r *reader, n ast.Node) {
 	setting := "site." + key.name
-	if key.extensions != nil {
-		return r.siteFile(pair.Value, setting, key.extensions)
+	switch {
+	case key.extensions != nil:
+		*key.value = r.siteFile(n, setting, key.extensions)
+	case n.Type() == ast.NullType: // a color without quotes is a comment
+		r.errorf(n, "%s must be %s", setting, key.expected)
+	default:
+		text, ok := r.text(n, setting)
+		if ok && !key.valid(text) {
+			r.errorf(n, "%s must be %s", setting, key.expected)
+		}
+		*key.value = text
 	}
-	if pair.Value.Type() == ast.NullType { // a color without quotes is a comment
-		r.errorf(pair.Key, "%s must be %s", setting, key.expected)
-		return ""
-	}
-	text, ok := r.text(pair.Value, setting)
-	if ok && !key.valid(text) {
-		r.errorf(pair.Value, "%s must be %s", setting, key.expected)
-	}
-	return text
 }
 
 // siteFile reads the path of a file to publish. If extensions is nil, the corpus decides which types are allowed.

@@ -16,6 +16,7 @@ import (
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 )
 
 // FileName is the name of the configuration in the corpus root.
@@ -83,7 +84,7 @@ func ParseOver(c *Config, name string, content []byte, known Known) (*Config, er
 			r.errorf(doc.Body, "a second YAML document starts here; merge it into the first one")
 			break
 		}
-		r.top(doc.Body)
+		r.mapping(doc.Body, "", keys)
 	}
 	slices.SortStableFunc(r.problems, func(a, b *Error) int { return cmp.Or(a.Line-b.Line, a.Column-b.Column) })
 	problems := make([]error, len(r.problems))
@@ -136,26 +137,27 @@ var keys = []key{
 	{"uncheckedLinks", (*reader).uncheckedLinks},
 }
 
-func (r *reader) top(n ast.Node) {
+// mapping reads the keys of a table. parent is "site", or "" at the top level.
+func (r *reader) mapping(n ast.Node, parent string, keys []key) {
+	prefix, where := "", ""
+	if parent != "" {
+		prefix = parent + "."
+		where = " in " + parent
+	}
+	names := xslices.Map(keys, func(k key) string { return k.name })
 	seen := map[string]bool{}
-	for _, pair := range r.pairs(n, "the configuration") {
+	for _, pair := range r.pairs(n, cmp.Or(parent, "the configuration")) {
 		name := pair.Key.GetToken().Value
-		i := slices.IndexFunc(keys, func(k key) bool { return k.name == name })
-		if i < 0 {
-			var names []string
-			for _, k := range keys {
-				names = append(names, k.name)
-			}
-			r.unknownKey(pair.Key, name, "", names)
-			continue
-		}
-		if seen[name] {
+		switch i := slices.Index(names, name); {
+		case i < 0:
+			r.unknownKey(pair.Key, name, where, names)
+		case seen[name]:
 			r.errorf(pair.Key, "the key %q appears twice", name)
-			continue
+		default:
+			seen[name] = true
+			r.config.Origins[prefix+name] = r.origin(pair.Key)
+			keys[i].read(r, pair.Value)
 		}
-		seen[name] = true
-		r.config.Origins[name] = r.origin(pair.Key)
-		keys[i].read(r, pair.Value)
 	}
 }
 
@@ -405,49 +407,35 @@ func (r *reader) synonyms(n ast.Node) {
 }
 
 // exports reads the list of optional files that the site publishes.
-func (r *reader) exports(pair *ast.MappingValueNode) {
-	r.texts(pair.Value, "site.exports", &r.config.Site.Exports)
-	r.config.Origins["site.exports"] = r.origin(pair.Key)
+func (r *reader) exports(n ast.Node) {
+	r.texts(n, "site.exports", &r.config.Site.Exports)
 	for _, name := range r.config.Site.Exports {
 		if name != "atelier.json" && name != "llms-full.txt" {
-			r.errorf(pair.Value, "unknown file %q in site.exports; use atelier.json or llms-full.txt", name)
+			r.errorf(n, "unknown file %q in site.exports; use atelier.json or llms-full.txt", name)
 		}
 	}
 }
 
+// siteKeys are the keys below "site", sorted. [Branding.keys] has the others.
+var siteKeys = []key{
+	{"baseURL", func(r *reader, n ast.Node) { r.config.Site.BaseURL = r.url(n, "site.baseURL") }},
+	{"copy", (*reader).copiedFiles},
+	{"exports", (*reader).exports},
+	{"nav", func(r *reader, n ast.Node) { r.config.Site.Nav = r.nav(n) }},
+	{"repository", func(r *reader, n ast.Node) { r.config.Site.Repository = r.url(n, "site.repository") }},
+	{"synonyms", (*reader).synonyms},
+	{"title", func(r *reader, n ast.Node) { r.config.Site.Title, _ = r.text(n, "site.title") }},
+}
+
 func (r *reader) site(n ast.Node) {
-	fields := map[string]*string{
-		"title":      &r.config.Site.Title,
-		"baseURL":    &r.config.Site.BaseURL,
-		"repository": &r.config.Site.Repository,
+	branding := xslices.Map(r.config.Site.keys(), func(k brandingKey) key { return key{k.name, k.read} })
+	r.mapping(n, "site", slices.Concat(siteKeys, branding))
+}
+
+func (r *reader) url(n ast.Node, setting string) string {
+	text, ok := r.text(n, setting)
+	if err := ValidateBaseURL(text); ok && err != nil {
+		r.errorf(n, "%s: %v", setting, err)
 	}
-	for _, pair := range r.pairs(n, "site") {
-		name := pair.Key.GetToken().Value
-		if name == "exports" {
-			r.exports(pair)
-			continue
-		}
-		if name == "nav" {
-			r.config.Site.Nav = r.nav(pair.Value)
-			r.config.Origins["site.nav"] = r.origin(pair.Key)
-			continue
-		}
-		if name == "synonyms" {
-			r.synonyms(pair.Value)
-			continue
-		}
-		to, ok := fields[name]
-		if !ok {
-			r.branding(pair, []string{"title", "baseURL", "repository", "nav", "synonyms", "exports"})
-			continue
-		}
-		if text, ok := r.text(pair.Value, "site."+name); ok {
-			if err := ValidateBaseURL(text); err != nil && name != "title" {
-				r.errorf(pair.Value, "site.%s: %v", name, err)
-				continue
-			}
-			*to = text
-			r.config.Origins["site."+name] = r.origin(pair.Key)
-		}
-	}
+	return text
 }

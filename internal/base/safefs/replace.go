@@ -19,7 +19,7 @@ var ErrChanged = errors.New("it changed while atelier was running, and nothing w
 	"run the command again")
 
 // TestHookBeforeExchange is called right before a file is replaced. Only tests set it, to save
-// the file at the worst moment.
+// the file at the worst moment. It is exported because the tests of whole commands need it too.
 var TestHookBeforeExchange = func(name string) {}
 
 // Replace writes a file below root, whole or not at all. old is what the file contained
@@ -132,7 +132,7 @@ func (r *replacement) writeTemp(write func(io.Writer) error) error {
 		return fmt.Errorf("cannot create a file in its folder: %w", Cause(err))
 	}
 	err = write(file)
-	if _, missing := r.Lstat(r.name); missing == nil {
+	if _, statErr := r.Lstat(r.name); statErr == nil {
 		_ = file.Chmod(mode) // undo the umask, if the file system has permissions
 	}
 	if err == nil {
