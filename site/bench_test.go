@@ -9,6 +9,7 @@ import (
 	"atelier/internal/check/checktest"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/workspace"
 	"atelier/site"
 	. "atelier/site/sitetest"
@@ -27,7 +28,7 @@ func generated(b *testing.B) (*corpus.Corpus, map[string][]byte) {
 // BenchmarkCheck runs every rule over a loaded corpus of 500 documents.
 func BenchmarkCheck(b *testing.B) {
 	c, _ := generated(b)
-	all := workspace.Rules()
+	all := workspace.CheckRules()
 	for b.Loop() {
 		for _, d := range checktest.Run(c, all, check.Options{}).Diagnostics {
 			if d.Severity > 1 {
@@ -56,7 +57,7 @@ func BenchmarkSave(b *testing.B) {
 	const path = "domains/d050/topic-1.md"
 	for b.Loop() {
 		fsys[path].Data = append(fsys[path].Data, '\n')
-		c, err := loader.Load(context.Background(), fsys, config.Default())
+		c, err := loader.Load(context.Background(), fsys, &filetree.Selection{Config: config.Default()})
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -19,6 +19,7 @@ import (
 	"atelier/internal/check/checktest"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/workspace"
 	"atelier/site"
 	. "atelier/site/sitetest"
@@ -218,11 +219,11 @@ func (e *edited) build(loader *corpus.Loader) ([]File, error) {
 	cfg := config.Default()
 	if file := e.fsys["atelier.yaml"]; file != nil {
 		var err error
-		if cfg, err = config.Parse("atelier.yaml", file.Data, check.KnownNames(workspace.Rules())); err != nil {
+		if cfg, err = config.Parse("atelier.yaml", file.Data, check.KnownNames(workspace.CheckRules())); err != nil {
 			return nil, err
 		}
 	}
-	c, err := loader.Load(context.Background(), e.fsys, cfg)
+	c, err := loader.Load(context.Background(), e.fsys, &filetree.Selection{Config: cfg})
 	if err != nil {
 		return nil, err
 	}
@@ -230,7 +231,7 @@ func (e *edited) build(loader *corpus.Loader) ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Files(s.WithFindings(checktest.Run(c, workspace.Rules(), check.Options{}).Diagnostics))
+	return Files(s.WithFindings(checktest.Run(c, workspace.CheckRules(), check.Options{}).Diagnostics))
 }
 
 func difference(got, want []File) string {

@@ -42,7 +42,7 @@ var ownOnce = sync.OnceValues(func() ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Render(c, root, site.Options{Findings: checktest.Run(c, workspace.Rules(), check.Options{}).Diagnostics})
+	return Render(c, root, site.Options{Findings: checktest.Run(c, workspace.CheckRules(), check.Options{}).Diagnostics})
 })
 
 // TestCrawl follows every link and fragment of this repository's site, at the root and in a subdirectory.
@@ -54,7 +54,7 @@ func TestCrawl(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		Crawl(t, BuildCorpus(t, c, own(t), site.Options{Findings: checktest.Run(c, workspace.Rules(), check.Options{}).Diagnostics, URL: "https://example.org/a/b/"}), "a/b/")
+		Crawl(t, BuildCorpus(t, c, own(t), site.Options{Findings: checktest.Run(c, workspace.CheckRules(), check.Options{}).Diagnostics, URL: "https://example.org/a/b/"}), "a/b/")
 	})
 }
 

@@ -39,12 +39,12 @@ func (c *Corpus) siteFileProblem(name string) string {
 	case target != name:
 		return "its path has a symbolic link"
 	case path.Base(name) == CNAMEFile, strings.EqualFold(path.Ext(name), ".css"):
-		if reason := filetree.ExclusionReason(c.Config, name); reason != "" {
+		if reason := filetree.ExclusionReason(c.Selection(), name); reason != "" {
 			return reason
 		}
 		return c.tree.ContentProblem(name)
 	}
-	return c.tree.AssetProblem(c.Config, name)
+	return c.tree.AssetProblem(c.Selection(), name)
 }
 
 // SiteFiles returns the files that are published without a link: those from the settings, and a CNAME in the root.

@@ -33,7 +33,8 @@ const (
 
 // A Corpus is the linked model of a tree of documents.
 type Corpus struct {
-	Config *config.Config
+	Config   *config.Config
+	Checkout filetree.Checkout
 	// Documents are sorted by path.
 	Documents []*Document
 	// Unlisted has the documents that have a page but aren't in Documents. Only [Corpus.Hiding] sets it.
@@ -262,6 +263,11 @@ type AntiPattern struct {
 	Summary             string
 	// Domain is the domain that it belongs to, or nil. That is usually the one that the id starts with.
 	Domain *Domain
+}
+
+// Selection returns the settings together with the checkout, which decide whether a file is read.
+func (c *Corpus) Selection() *filetree.Selection {
+	return &filetree.Selection{Config: c.Config, Checkout: c.Checkout}
 }
 
 // Document returns the document at a path, or nil.

@@ -13,6 +13,22 @@
 // Steps 2 to 4 run for the whole corpus on every load, because one edit can change what a name means
 // everywhere. Indexes in the other direction, such as [Corpus.Backlinks], are built on first use.
 //
+// # How much of the format applies
+//
+// Six tests sound alike, but answer different questions:
+//
+//	Test                      True if                                     Use it to decide whether
+//	Config.Plain              no setting or folder shows a layout         MANIFEST.md or matrix/ has a role
+//	Corpus.HasDomains         there is a domain or a core document        there is anything to trace
+//	Corpus.IsOtherPage        a page is read only because all files are   it may be written for another tool
+//	Corpus.IsStrict           HasDomains, and the file isn't such a page  a guess may be more than an info
+//	Document.IsOrdinaryPage   its path rules out principles and ids       no check is off if it can't be read
+//	Document.CitesPrinciples  it is the core, or in a collection,         a bare P7 or C9 must exist
+//	                          matrix/, or review/
+//
+// For example, a plain tree with a/first-principles.md also has domains. In a standard corpus, README.md is an ordinary
+// page and another page. If the setting "pages" names it, it is strict, but still ordinary.
+//
 // # Lifetime and concurrency
 //
 // All values are immutable, and safe for concurrent use. Documents are never read again, so a

@@ -55,7 +55,7 @@ func (c *Corpus) Hiding(hidden func(*Document) Visibility, changes []source.Chan
 		return d.Document
 	})
 
-	out := newCorpus(c.tree, c.Config, documents)
+	out := newCorpus(c.tree, c.Selection(), documents)
 	for _, d := range out.Documents {
 		d.hidden = hidden(d)
 	}

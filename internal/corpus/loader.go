@@ -20,7 +20,7 @@ var ErrNoDocuments = errors.New("no documents found")
 // read or parsed is a finding, not an error. An unreadable root, a tree without documents, and a tree
 // above [config.Config.MaxMegabytes] are errors. Canceling ctx ends it early.
 func Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Corpus, error) {
-	return new(Loader).Load(ctx, fsys, cfg)
+	return new(Loader).Load(ctx, fsys, &filetree.Selection{Config: cfg})
 }
 
 // A Loader loads successive states of a tree. It parses only the files that have changed, and the
@@ -40,9 +40,9 @@ type parsedFile struct {
 	settled  bool // any later write will change the version
 }
 
-// Load is like the function [Load], but reuses the unchanged files of the last call.
-func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Corpus, error) {
-	t, err := filetree.Walk(fsys, cfg, &l.assets)
+// Load is like the function [Load], but knows the checkout, and reuses the unchanged files of the last call.
+func (l *Loader) Load(ctx context.Context, fsys fs.FS, sel *filetree.Selection) (*Corpus, error) {
+	t, err := filetree.Walk(fsys, sel, &l.assets)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func (l *Loader) Load(ctx context.Context, fsys fs.FS, cfg *config.Config) (*Cor
 		return nil, err
 	}
 
-	c := newCorpus(t, cfg, documents)
+	c := newCorpus(t, sel, documents)
 	c.findDomains()
 	c.defineNames()
 	if err := c.resolveReferences(ctx); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"atelier/internal/base/config"
+	"atelier/internal/corpus/filetree"
 )
 
 // readsFS notes which files are read. A loader reads several at once.
@@ -57,7 +58,7 @@ func TestLoaderReads(t *testing.T) {
 		t.Run(step.name, func(t *testing.T) {
 			step.change()
 			reads := &readsFS{MapFS: fsys, read: map[string]int{}}
-			corpus, err := loader.Load(context.Background(), reads, config.Default())
+			corpus, err := loader.Load(context.Background(), reads, &filetree.Selection{Config: config.Default()})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -9,6 +9,7 @@ import (
 	"atelier/internal/base/config"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/feature/modeljson"
 	"atelier/internal/parse"
 )
@@ -31,8 +32,12 @@ func TestLoader(t *testing.T) {
 	for _, change := range []string{"", "\nSee `domains/d001/topic-1.md` and P2.\n", "\n### P4. More\n"} {
 		docs["domains/d000/first-principles.md"] = append(docs["domains/d000/first-principles.md"], change...)
 		fsys := corpustest.FS(docs)
-		warm := model(func() (*corpus.Corpus, error) { return loader.Load(context.Background(), fsys, config.Default()) })
-		again := model(func() (*corpus.Corpus, error) { return loader.Load(context.Background(), fsys, config.Default()) })
+		warm := model(func() (*corpus.Corpus, error) {
+			return loader.Load(context.Background(), fsys, &filetree.Selection{Config: config.Default()})
+		})
+		again := model(func() (*corpus.Corpus, error) {
+			return loader.Load(context.Background(), fsys, &filetree.Selection{Config: config.Default()})
+		})
 		cold := model(func() (*corpus.Corpus, error) { return corpus.Load(context.Background(), fsys, config.Default()) })
 		if warm != cold || again != cold {
 			t.Errorf("after %q a load with kept documents differs", change)
@@ -49,7 +54,7 @@ func BenchmarkReload(b *testing.B) {
 	for b.Loop() {
 		n++
 		fsys["MANIFEST.md"].Data = append(fsys["MANIFEST.md"].Data, '\n')
-		if _, err := loader.Load(context.Background(), fsys, config.Default()); err != nil {
+		if _, err := loader.Load(context.Background(), fsys, &filetree.Selection{Config: config.Default()}); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -59,7 +64,7 @@ func TestLoaderParsesOnlyChangedFiles(t *testing.T) {
 	fsys, loader := corpustest.FS(corpustest.Generate(20)), new(corpus.Loader)
 	seen := map[*parse.Document]bool{}
 	parses := func() int {
-		c, err := loader.Load(t.Context(), fsys, config.Default())
+		c, err := loader.Load(t.Context(), fsys, &filetree.Selection{Config: config.Default()})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -98,7 +98,7 @@ func (d *Document) newResolver() *resolver {
 	return &resolver{
 		c:           c,
 		d:           d,
-		folder:      path.Join(c.Config.Site.Folder, path.Dir(d.Path)),
+		folder:      path.Join(c.Checkout.Folder, path.Dir(d.Path)),
 		scopes:      map[*parse.Mention]*scope{},
 		contexts:    map[any][]*scope{},
 		usesContext: d.usesContext(),

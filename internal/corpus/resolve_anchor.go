@@ -33,7 +33,7 @@ func (r *resolver) linkAnchor(ref *Reference, name, fragment string) {
 
 // skippedFileLacks reports whether an anchor is missing from a Markdown file that isn't a document.
 func (c *Corpus) skippedFileLacks(name, anchor string) bool {
-	if leavesRoot(name) || c.Config.GitIgnores(name) || builtinAnchor.MatchString(anchor) {
+	if leavesRoot(name) || c.Checkout.GitIgnores(name) || builtinAnchor.MatchString(anchor) {
 		return false
 	}
 	anchors := c.anchorsOfSkipped(name)

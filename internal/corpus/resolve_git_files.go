@@ -25,7 +25,7 @@ type fileList []string
 // listRepository returns nil if the corpus isn't part of a repository.
 func (c *Corpus) listRepository() fileList {
 	if git, ok := c.tree.FS().(RepositoryFS); ok {
-		if files := fileList(git.RepositoryFiles()); files.has(path.Clean(c.Config.Site.Folder)) {
+		if files := fileList(git.RepositoryFiles()); files.has(path.Clean(c.Checkout.Folder)) {
 			return files
 		}
 	}
@@ -69,12 +69,12 @@ func (r *resolver) outsideTarget(ref *Reference, name string) {
 
 // IsOnlyLocal reports whether an existing file or folder is missing from other clones.
 func (c *Corpus) IsOnlyLocal(name string, isFolder bool) bool {
-	if c.Config.GitIgnores(name) {
+	if c.Checkout.GitIgnores(name) {
 		return true
 	}
 	// The configuration doesn't list hidden files, and git doesn't store empty folders.
 	inDoubt := config.Hidden(name) || (isFolder && !c.containsFile(name))
-	return inDoubt && c.repository().lacks(path.Join(c.Config.Site.Folder, name))
+	return inDoubt && c.repository().lacks(path.Join(c.Checkout.Folder, name))
 }
 
 func (c *Corpus) containsFile(folder string) bool {

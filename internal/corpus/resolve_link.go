@@ -70,7 +70,7 @@ func (r *resolver) linkPath(ref *Reference, destination, name string) {
 	case ref.Problem != NoTarget && ref.Problem != Outside:
 	case r.c.Config.Unchecked(destination), r.isGitHubPage(name):
 		*ref = Reference{Status: External}
-	case r.c.Config.Omits(ref.Path): // in a submodule that isn't checked out
+	case r.c.Checkout.Omits(ref.Path): // in a submodule that isn't checked out
 		*ref = Reference{Status: External, Path: ref.Path}
 	case ref.Problem == Outside:
 		r.outsideTarget(ref, name)
@@ -140,7 +140,7 @@ func (c *Corpus) FileAt(repository, address string) (name, revision string) {
 	if parts == nil {
 		return "", ""
 	}
-	name, inside := strings.CutPrefix(pathOf(parts[2]), c.Config.Site.Folder)
+	name, inside := strings.CutPrefix(pathOf(parts[2]), c.Checkout.Folder)
 	if !inside || name == "" {
 		return "", ""
 	}
@@ -161,7 +161,7 @@ func (r *resolver) webLink(ref *Reference, l *parse.Link) {
 	}
 	r.findTarget(ref, name)
 	if fragment := fragmentOf(l.Destination); ref.Status == Resolved && fragment != "" {
-		r.linkAnchor(ref, "/"+r.c.Config.Site.Folder+name, fragment)
+		r.linkAnchor(ref, "/"+r.c.Checkout.Folder+name, fragment)
 	}
 	switch ref.Problem {
 	case NoTarget:
@@ -217,10 +217,10 @@ func (r *resolver) repositoryPath(name string) string {
 func (r *resolver) fullPath(name string) string {
 	full := r.repositoryPath(name)
 	up := "."
-	if r.c.Config.Site.Folder == "" {
+	if r.c.Checkout.Folder == "" {
 		return full
 	}
-	for root := path.Clean(r.c.Config.Site.Folder); root != path.Dir(root); root = path.Dir(root) {
+	for root := path.Clean(r.c.Checkout.Folder); root != path.Dir(root); root = path.Dir(root) {
 		if filetree.InFolder(full, root) {
 			return path.Join(up, full[len(root):])
 		}

@@ -181,9 +181,10 @@ func (r *resolver) fileTarget(ref *Reference, name string) {
 	ref.Path = name
 	ref.Status = Resolved
 	if source.IsMarkdown(name) {
-		ref.UnpublishedReason = cmp.Or(filetree.ExclusionReason(r.c.Config, name), "it isn't a document of the corpus")
+		ref.UnpublishedReason = cmp.Or(filetree.ExclusionReason(r.c.Selection(), name),
+			"it isn't a document of the corpus")
 	} else {
-		ref.UnpublishedReason = r.c.tree.AssetProblem(r.c.Config, name)
+		ref.UnpublishedReason = r.c.tree.AssetProblem(r.c.Selection(), name)
 	}
 	ref.Asset = ref.UnpublishedReason == ""
 	if source.IsMarkdown(name) {

@@ -23,17 +23,17 @@ func (c *Corpus) UnreadFiles() []*diag.Diagnostic {
 }
 
 // SeparateCorpora returns the subfolders that are skipped because they are corpora of their own.
-func (c *Corpus) SeparateCorpora() []string { return slices.Concat(c.Config.Corpora, c.tree.Corpora) }
+func (c *Corpus) SeparateCorpora() []string { return slices.Concat(c.Checkout.Corpora, c.tree.Corpora) }
 
 // HiddenRoadmaps returns the roadmaps in hidden folders that aren't read, because the setting "roadmap" is missing.
-func (c *Corpus) HiddenRoadmaps() []string { return c.tree.HiddenRoadmaps(c.Config) }
+func (c *Corpus) HiddenRoadmaps() []string { return c.tree.HiddenRoadmaps(c.Selection()) }
 
 // Strays returns the principles documents that aren't read because neither "collections" nor "pages" has them.
 func (c *Corpus) Strays() []string { return c.tree.Strays }
 
 // OtherFiles returns the sorted paths that aren't Markdown files. Some may be folders, ignored, or deleted.
 func (c *Corpus) OtherFiles() []string {
-	paths := slices.DeleteFunc(slices.Concat(c.Config.Files, c.tree.Entries()), source.IsMarkdown)
+	paths := slices.DeleteFunc(slices.Concat(c.Checkout.Files, c.tree.Entries()), source.IsMarkdown)
 	slices.Sort(paths)
 	return slices.Compact(paths)
 }
@@ -45,7 +45,7 @@ var generatorFile = regexp.MustCompile(`(?i)\.mdx$|^mkdocs\.ya?ml$|^docusaurus\.
 // atelier reads none of them.
 func (c *Corpus) GeneratorFiles() []string {
 	return xslices.Filter(c.OtherFiles(), func(name string) bool {
-		if !generatorFile.MatchString(path.Base(name)) || filetree.ExclusionReason(c.Config, name) != "" {
+		if !generatorFile.MatchString(path.Base(name)) || filetree.ExclusionReason(c.Selection(), name) != "" {
 			return false
 		}
 		exists, _, _ := c.Find(name)

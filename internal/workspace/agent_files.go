@@ -21,7 +21,7 @@ func (s *Snapshot) PlanAgentFiles(project *Workspace, tools []string) (*agentfil
 	if err != nil {
 		return nil, err
 	}
-	project.rulesFrom = s.workspace
+	project.corpusFrom = s.workspace
 	state := agentfiles.State{Tools: tools}
 	from := safefs.RealPath(project.dir)
 	to := safefs.RealPath(s.workspace.dir)

@@ -30,7 +30,8 @@ import (
 // so that an interrupted move loses nothing.
 //
 // Before the first write, [Options.Warnf] gets the text that a person may have put into a generated block.
-func (w *Workspace) Apply(changes []source.Change) (applied []source.Change, err error) {
+// Until then, canceling ctx stops the work.
+func (w *Workspace) Apply(ctx context.Context, changes []source.Change) (applied []source.Change, err error) {
 	root, err := w.currentRoot()
 	if err != nil {
 		return nil, err
@@ -48,7 +49,11 @@ func (w *Workspace) Apply(changes []source.Change) (applied []source.Change, err
 			return nil, fmt.Errorf("cannot write %s: %w", c.Path, err)
 		}
 	}
-	if message := w.DescribeRemovedText(changes); message != "" {
+	message := w.DescribeRemovedText(ctx, changes)
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	if message != "" {
 		w.options.Warnf("%s", message)
 	}
 	writes := xslices.Filter(changes, func(c source.Change) bool { return !c.Delete })
@@ -63,8 +68,8 @@ func (w *Workspace) Apply(changes []source.Change) (applied []source.Change, err
 }
 
 // DescribeRemovedText returns a message with the [generate.RemovedLines] of changes that aren't applied yet, or "".
-func (w *Workspace) DescribeRemovedText(changes []source.Change) string {
-	lines := generate.RemovedLines(changes, w.currentRules, w.committedRules)
+func (w *Workspace) DescribeRemovedText(ctx context.Context, changes []source.Change) string {
+	lines := generate.RemovedLines(ctx, changes, w.currentCorpus, w.committedCorpus)
 	if len(lines) == 0 {
 		return ""
 	}
@@ -76,19 +81,18 @@ func (w *Workspace) DescribeRemovedText(changes []source.Change) string {
 	return b.String()
 }
 
-// currentRules is the [generate.Origin] of blocks that are up to date. After an error, more lines are shown.
-func (w *Workspace) currentRules([]string) *corpus.Corpus {
-	s, err := cmp.Or(w.rulesFrom, w).Snapshot(context.Background())
+// currentCorpus is the [generate.Origin] of blocks that are up to date. After an error, more lines are shown.
+func (w *Workspace) currentCorpus(ctx context.Context, _ []string) *corpus.Corpus {
+	s, err := cmp.Or(w.corpusFrom, w).Snapshot(ctx)
 	if err != nil {
 		return nil
 	}
 	return s.corpus
 }
 
-// committedRules is the [generate.Origin] of blocks that an edit has outdated: the corpus at the last commit
+// committedCorpus is the [generate.Origin] of blocks that an edit has outdated: the corpus at the last commit
 // that changed their files.
-func (w *Workspace) committedRules(paths []string) *corpus.Corpus {
-	ctx := context.Background()
+func (w *Workspace) committedCorpus(ctx context.Context, paths []string) *corpus.Corpus {
 	repository, err := git.Open(ctx, w.dir)
 	if err != nil {
 		return nil
@@ -97,7 +101,7 @@ func (w *Workspace) committedRules(paths []string) *corpus.Corpus {
 	if err != nil || commit == "" {
 		return nil
 	}
-	s, err := cmp.Or(w.rulesFrom, w).Snapshot(ctx)
+	s, err := cmp.Or(w.corpusFrom, w).Snapshot(ctx)
 	if err != nil {
 		return nil
 	}
@@ -153,7 +157,7 @@ func (s *Snapshot) RecoverWrites() {
 		switch {
 		case err != nil:
 			return nil // the corpus has a finding about it
-		case entry.IsDir() && name != "." && filetree.Skips(s.corpus.Config, name):
+		case entry.IsDir() && name != "." && filetree.Skips(s.corpus.Selection(), name):
 			return fs.SkipDir
 		case entry.Type().IsRegular() && safefs.IsTempFile(entry.Name()):
 			folders[path.Dir(name)] = true

@@ -174,5 +174,5 @@ func (c *checker) covers(s *Snapshot, d *diag.Diagnostic) bool {
 	if baseline := c.options.Baseline; baseline != nil && d.File == baseline.File {
 		return c.baselineEntries[d.Target]
 	}
-	return c.within(d.File.Path) && !s.corpus.Config.Omits(d.File.Path)
+	return c.within(d.File.Path) && !s.corpus.Checkout.Omits(d.File.Path)
 }

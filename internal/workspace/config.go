@@ -17,32 +17,33 @@ import (
 	"atelier/internal/corpus/filetree"
 )
 
-// Config returns the effective configuration without loading any document.
-func (w *Workspace) Config(ctx context.Context) (*config.Config, error) {
+// Selection returns the effective settings and the files of a plain tree, without loading any document.
+func (w *Workspace) Selection(ctx context.Context) (*filetree.Selection, error) {
 	files, err := w.files()
 	if err != nil {
 		return nil, err
 	}
-	return w.effectiveConfig(ctx, files, readInput(files, w.options.ConfigFile, config.FileName))
+	return w.selection(ctx, files, readInput(files, w.options.ConfigFile, config.FileName))
 }
 
-// effectiveConfig parses the configuration. If neither the settings nor the files describe a
+// selection parses the configuration. If neither the settings nor the files describe a
 // corpus, the folder is read as plain Markdown.
-func (w *Workspace) effectiveConfig(ctx context.Context, files *overlayFS, file inputFile) (*config.Config, error) {
+func (w *Workspace) selection(ctx context.Context, files *overlayFS, file inputFile) (*filetree.Selection, error) {
 	base, err := w.lowerConfig(files)
 	if err != nil {
 		return nil, err
 	}
 	cfg, err := w.parseConfig(base, file)
+	sel := &filetree.Selection{Config: cfg}
 	if err != nil || cfg.HasLayout() || filetree.IsCorpusRoot(files) {
-		return cfg, err
+		return sel, err
 	}
 	paths, err := listFiles(ctx, w.dir, files)
 	if err != nil {
 		return nil, err
 	}
-	usePlain(cfg, files, paths)
-	return cfg, nil
+	usePlain(sel, files, paths)
+	return sel, nil
 }
 
 // lowerConfig returns the settings that the configuration file applies to. See [Options.LayerConfig].
@@ -58,7 +59,7 @@ func (w *Workspace) lowerConfig(files fs.FS) (*config.Config, error) {
 	case file.err != nil:
 		return nil, fmt.Errorf("cannot read the configuration %s: %w; correct it", name, safefs.Cause(file.err))
 	}
-	return config.Parse(name, file.content, check.KnownNames(Rules()))
+	return config.Parse(name, file.content, check.KnownNames(CheckRules()))
 }
 
 func (w *Workspace) parseConfig(base *config.Config, file inputFile) (*config.Config, error) {
@@ -74,13 +75,13 @@ func (w *Workspace) parseConfig(base *config.Config, file inputFile) (*config.Co
 		return nil, fmt.Errorf("cannot read the configuration %s: %w; correct it, or name another file with --config",
 			name, safefs.Cause(file.err))
 	}
-	return config.ParseOver(base, name, file.content, check.KnownNames(Rules()))
+	return config.ParseOver(base, name, file.content, check.KnownNames(CheckRules()))
 }
 
 // validateConfig returns an error if a setting names something that the corpus doesn't have.
 func validateConfig(c *corpus.Corpus) error {
 	cfg := c.Config
-	if err := cfg.ValidateGlobs(slices.Concat(c.Paths(), cfg.Files)); err != nil {
+	if err := cfg.ValidateGlobs(slices.Concat(c.Paths(), c.Checkout.Files)); err != nil {
 		return err
 	}
 	if err := cfg.ValidateUncheckedLinks(c.UncheckedLinks()); err != nil {

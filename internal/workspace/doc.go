@@ -25,7 +25,7 @@
 //
 // Features don't write files. They return a list of [source.Change], each with the old and the new
 // content of a file. [Snapshot.With] shows the corpus after such changes, so a command can verify its
-// result before it writes anything. [Snapshot.Fix], [Snapshot.Refactor], and [Workspace.PlanImport] work
+// result before it writes anything. [Snapshot.Fix] and [Snapshot.Refactor] work
 // this way. [Workspace.Apply] then writes the changes if nobody has changed the files.
 //
 // Each file is replaced atomically, but a list of changes isn't. If the files depend on each other, as in

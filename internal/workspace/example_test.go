@@ -38,7 +38,7 @@ func Example() {
 
 	w.SetOverlay("guide.md", []byte("# Guide\n\nStart with the [setup](setup.md).\n"))
 	check()
-	if _, err := w.Apply([]source.Change{{Path: "setup.md", New: []byte("# Setup\n\nInstall Go.\n")}}); err != nil {
+	if _, err := w.Apply(context.Background(), []source.Change{{Path: "setup.md", New: []byte("# Setup\n\nInstall Go.\n")}}); err != nil {
 		log.Fatal(err)
 	}
 	check()

@@ -41,8 +41,8 @@ type feature struct {
 	plainPaths func(*corpus.Corpus) []corpus.PlainPath
 }
 
-// Rules returns the check rules of the core and of all features, sorted by name. The caller may modify them.
-func Rules() []*check.Rule {
+// CheckRules returns the check rules of the core and of all features, sorted by name. The caller may modify them.
+func CheckRules() []*check.Rule {
 	catalogs := []check.Catalog{rules.Checks}
 	for _, f := range features {
 		catalogs = append(catalogs, f.checks)
@@ -51,7 +51,7 @@ func Rules() []*check.Rule {
 }
 
 // allRules returns the same rules each time, because a check identifies a rule by its pointer.
-var allRules = sync.OnceValue(Rules)
+var allRules = sync.OnceValue(CheckRules)
 
 // readFeatureFiles reads the files of all features now, so that a later write can't change a snapshot.
 func readFeatureFiles(c *corpus.Corpus) {

@@ -35,8 +35,8 @@ func (s *Snapshot) AtRevision(ctx context.Context, rev string) (*Snapshot, error
 	if err != nil {
 		return nil, err
 	}
-	cfg := s.corpus.Config.WithFiles(git.OwnPaths(tree))
-	old, err := s.workspace.loadRevision(ctx, commit, newOverlayFS(tree, nil), cfg)
+	sel := s.corpus.Selection().AtRevision(git.OwnPaths(tree))
+	old, err := s.workspace.loadRevision(ctx, commit, newOverlayFS(tree, nil), sel)
 	if errors.Is(err, corpus.ErrNoDocuments) {
 		return nil, fmt.Errorf("%w at %s: the corpus didn't exist yet, or was in another folder", err, rev)
 	}
@@ -101,9 +101,9 @@ func (s *Snapshot) ChangesFrom(ctx context.Context, old *Snapshot) (*changes.Dif
 }
 
 func (w *Workspace) loadRevision(
-	ctx context.Context, commit string, files *overlayFS, cfg *config.Config,
+	ctx context.Context, commit string, files *overlayFS, sel *filetree.Selection,
 ) (*Snapshot, error) {
-	c, err := w.loadCorpus(ctx, commit, files, cfg)
+	c, err := w.loadCorpus(ctx, commit, files, sel)
 	if err != nil {
 		return nil, err
 	}
@@ -141,11 +141,11 @@ func (s *Snapshot) checkBase(ctx context.Context, rev string) (*check.Base, erro
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := s.baseConfig(tree, content)
+	sel, err := s.baseSelection(tree, content)
 	if err != nil {
 		w.options.Warnf("changes to the settings aren't reported, because those of the merge base can't be read: %v",
 			err)
-		cfg = s.corpus.Config.WithFiles(git.OwnPaths(tree))
+		sel = s.corpus.Selection().AtRevision(git.OwnPaths(tree))
 	}
 	base := &check.Base{}
 	content, err = read(w.options.BaselineFile, check.BaselineFile)
@@ -153,22 +153,22 @@ func (s *Snapshot) checkBase(ctx context.Context, rev string) (*check.Base, erro
 		return nil, err
 	}
 	base.Baseline, _ = check.ReadBaseline(check.BaselineFile, content) // a missing or invalid baseline accepted nothing
-	base.Corpus, err = w.loadCorpus(ctx, commit, newOverlayFS(tree, nil), cfg)
+	base.Corpus, err = w.loadCorpus(ctx, commit, newOverlayFS(tree, nil), sel)
 	return base, err
 }
 
-// baseConfig is like [Workspace.effectiveConfig], for the tree of a commit and the content of its configuration.
-func (s *Snapshot) baseConfig(tree fs.FS, content []byte) (*config.Config, error) {
-	cfg, err := config.Parse(config.FileName, content, check.KnownNames(Rules()))
+// baseSelection is like [Workspace.selection], for the tree of a commit and the content of its configuration.
+func (s *Snapshot) baseSelection(tree fs.FS, content []byte) (*filetree.Selection, error) {
+	cfg, err := config.Parse(config.FileName, content, check.KnownNames(CheckRules()))
 	if err != nil {
 		return nil, err
 	}
-	cfg.Site.Folder = s.corpus.Config.Site.Folder
-	if cfg.HasLayout() || filetree.IsCorpusRoot(tree) {
-		return cfg, nil
+	sel := &filetree.Selection{Config: cfg}
+	sel.Folder = s.corpus.Checkout.Folder
+	if !cfg.HasLayout() && !filetree.IsCorpusRoot(tree) {
+		usePlain(sel, tree, git.OwnPaths(tree))
 	}
-	usePlain(cfg, tree, git.OwnPaths(tree))
-	return cfg, nil
+	return sel, nil
 }
 
 // Origin returns the web URL of the remote "origin" of the corpus, or "". It differs from clone to clone, so

@@ -173,7 +173,7 @@ func refuseToOverwrite(output string, inputs ...string) error {
 // WouldRead reports whether the next run would read a new file as a document.
 func (s *Snapshot) WouldRead(ctx context.Context, name string) bool {
 	own, inside := safefs.RelPath(s.workspace.dir, name)
-	if !inside || !filetree.Reads(s.corpus.Config, own) {
+	if !inside || !filetree.Reads(s.corpus.Selection(), own) {
 		return false
 	}
 	repository, err := git.Open(ctx, s.workspace.dir)
@@ -212,7 +212,7 @@ func (s *Snapshot) CheckSiteNotInput(output string, files []string) error {
 		return nil
 	}
 	for _, file := range append([]string{""}, files...) {
-		if name := path.Join(folder, file); filetree.Reads(s.corpus.Config, name) {
+		if name := path.Join(folder, file); filetree.Reads(s.corpus.Selection(), name) {
 			return fmt.Errorf("%s is in the corpus, and %s would be read as a document; "+
 				"use -o to choose a folder outside the corpus, or one whose name starts with _", output, name)
 		}

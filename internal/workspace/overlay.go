@@ -24,7 +24,7 @@ type overlayFS struct {
 	written fstest.MapFS    // the standard library's only in-memory file system
 	parents map[string]bool // the folders above written files
 	deleted map[string]bool
-	omitted map[string]bool // see [config.Config.Omitted]
+	omitted map[string]bool // see [filetree.Checkout.Omitted]
 }
 
 // newOverlayFS applies changes to base. If a path occurs twice, the later change wins.

@@ -125,7 +125,7 @@ func (s *Snapshot) whySkipped(arg, name string) string {
 	if info, err := s.files.Lstat(name); err != nil || info.IsDir() {
 		return ""
 	}
-	return cmp.Or(filetree.ExclusionReason(s.corpus.Config, name), "it isn't a document of the corpus")
+	return cmp.Or(filetree.ExclusionReason(s.corpus.Selection(), name), "it isn't a document of the corpus")
 }
 
 // isMissing reports whether a typed path names no file. name is its path from the root, or "" if it

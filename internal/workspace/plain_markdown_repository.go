@@ -10,12 +10,13 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/git"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus/filetree"
 	"atelier/site/outdir"
 )
 
 // usePlain configures a tree of plain Markdown with the given files.
-func usePlain(cfg *config.Config, fsys fs.FS, files []string) {
+func usePlain(sel *filetree.Selection, fsys fs.FS, files []string) {
 	var sites []string // they have a copy of each document
 	for _, file := range files {
 		if folder, name := path.Split(file); name == outdir.MarkerFile && folder != "" {
@@ -25,7 +26,10 @@ func usePlain(cfg *config.Config, fsys fs.FS, files []string) {
 	corpora := slices.DeleteFunc(nestedCorpora(fsys, files), func(folder string) bool {
 		return slices.ContainsFunc(sites, func(site string) bool { return filetree.InFolder(folder, site) })
 	})
-	cfg.UsePlain(files, corpora, sites)
+	isIncluded := func(folder string) bool { return !sel.Excluded(path.Join(folder, config.FileName)) }
+	sel.Corpora = xslices.Filter(corpora, isIncluded)
+	sel.SetFiles(files)
+	sel.UsePlain(slices.Concat(corpora, sites))
 }
 
 // listFiles returns the files in a folder that git doesn't ignore. Without git, it skips
@@ -52,7 +56,7 @@ var errTooManyFiles = errors.New("too many files")
 func walkFiles(ctx context.Context, fsys fs.FS, limit int) ([]string, error) {
 	var files []string
 	seen := 0
-	plain := &config.Config{Plain: true}
+	plain := &filetree.Selection{Config: &config.Config{Plain: true}}
 	err := fs.WalkDir(fsys, ".", func(name string, entry fs.DirEntry, err error) error {
 		seen++
 		switch {

@@ -136,7 +136,7 @@ func (t *Transaction) Explain(err error) error {
 }
 
 // Commit writes the journal, applies the changes, and deletes the journal and emptied folders.
-func (t *Transaction) Commit(changes []source.Change) error {
+func (t *Transaction) Commit(ctx context.Context, changes []source.Change) error {
 	w := t.workspace
 	j := journal{Command: t.command}
 	pending := []source.Change{}
@@ -167,15 +167,15 @@ func (t *Transaction) Commit(changes []source.Change) error {
 	}
 	content, _ := json.Marshal(j) // strings and bytes can't fail
 	writeJournal := source.Change{Path: JournalFile, Old: t.existing, New: content, Mode: 0o600}
-	if _, err := w.Apply([]source.Change{writeJournal}); err != nil {
+	if _, err := w.Apply(ctx, []source.Change{writeJournal}); err != nil {
 		return err
 	}
-	if _, err := w.Apply(pending); err != nil {
+	if _, err := w.Apply(ctx, pending); err != nil {
 		return fmt.Errorf("%w\nthe change is unfinished, but no text is lost; to finish it, run the same command again",
 			err)
 	}
 	w.removeEmptyFolders(changes)
-	_, err := w.Apply([]source.Change{{Path: JournalFile, Old: content, Delete: true}})
+	_, err := w.Apply(context.WithoutCancel(ctx), []source.Change{{Path: JournalFile, Old: content, Delete: true}})
 	return err
 }
 

@@ -24,7 +24,7 @@ var (
 
 // TestRuleNamesExist finds misspelled names of check rules in the string literals of the program.
 func TestRuleNamesExist(t *testing.T) {
-	known := check.KnownNames(Rules()).Rules
+	known := check.KnownNames(CheckRules()).Rules
 	found := 0
 	inspect := func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") || strings.HasSuffix(filepath.Dir(name), "test") {

@@ -16,6 +16,7 @@ import (
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
+	"atelier/internal/corpus/filetree"
 )
 
 // A Snapshot is one immutable state of a corpus.
@@ -60,7 +61,7 @@ func (s *Snapshot) With(ctx context.Context, changes []source.Change) (*Snapshot
 	w := s.workspace
 	files := s.files.with(changes)
 	if s.commit != "" {
-		return w.loadRevision(ctx, s.commit, files, s.corpus.Config)
+		return w.loadRevision(ctx, s.commit, files, s.corpus.Selection())
 	}
 	configFile := s.configFile
 	baselineFile := s.baselineFile // an option may name a pipe, which can be read only once
@@ -74,19 +75,19 @@ func (s *Snapshot) With(ctx context.Context, changes []source.Change) (*Snapshot
 }
 
 func (w *Workspace) load(ctx context.Context, files *overlayFS, configFile, baselineFile inputFile) (*Snapshot, error) {
-	cfg, err := w.effectiveConfig(ctx, files, configFile)
+	sel, err := w.selection(ctx, files, configFile)
 	if err != nil {
 		return nil, err
 	}
-	cfg.Site.Folder = w.RepositoryPrefix()
-	cfg.Omitted = files.omitted
-	cfg.GitIgnored, err = w.ignoredByGit(ctx)
+	sel.Folder = w.RepositoryPrefix()
+	sel.Omitted = files.omitted
+	sel.GitIgnored, err = w.ignoredByGit(ctx)
 	if err != nil {
 		return nil, err
 	}
-	c, err := w.loadCorpus(ctx, "", files, cfg)
+	c, err := w.loadCorpus(ctx, "", files, sel)
 	if errors.Is(err, corpus.ErrNoDocuments) {
-		return nil, w.noDocumentsError(cfg)
+		return nil, w.noDocumentsError(sel)
 	}
 	if err != nil {
 		return nil, err
@@ -98,9 +99,9 @@ func (w *Workspace) load(ctx context.Context, files *overlayFS, configFile, base
 }
 
 func (w *Workspace) loadCorpus(
-	ctx context.Context, commit string, files *overlayFS, cfg *config.Config,
+	ctx context.Context, commit string, files *overlayFS, sel *filetree.Selection,
 ) (*corpus.Corpus, error) {
-	c, err := w.loader.Load(ctx, repositoryFS{files, w, commit}, cfg)
+	c, err := w.loader.Load(ctx, repositoryFS{files, w, commit}, sel)
 	if err != nil {
 		return nil, err
 	}
@@ -108,18 +109,18 @@ func (w *Workspace) loadCorpus(
 	return c, nil
 }
 
-func (w *Workspace) noDocumentsError(cfg *config.Config) error {
+func (w *Workspace) noDocumentsError(sel *filetree.Selection) error {
 	switch {
-	case cfg.Plain && len(cfg.Corpora) > 0:
+	case sel.Plain && len(sel.Corpora) > 0:
 		return fmt.Errorf("no documents found in %s, except for the separate corpus in %s; "+
-			"run the command again with -C %[2]s", w.dir, w.DisplayPath(cfg.Corpora[0]))
-	case cfg.Plain:
+			"run the command again with -C %[2]s", w.dir, w.DisplayPath(sel.Corpora[0]))
+	case sel.Plain:
 		return fmt.Errorf("no documents found in %s: it has no Markdown files that git doesn't ignore. %s",
-			w.dir, nextStep(cfg))
+			w.dir, nextStep(sel))
 	}
 	return fmt.Errorf("no documents found in %s: nothing matches %s. "+
 		"Check the settings “collections” and “pages” in %s",
-		w.dir, strings.Join(slices.Concat(cfg.Collections, cfg.Pages), " or "), config.FileName)
+		w.dir, strings.Join(slices.Concat(sel.Collections, sel.Pages), " or "), config.FileName)
 }
 
 // Workspace returns the workspace that the snapshot belongs to.
@@ -137,13 +138,13 @@ func (s *Snapshot) FS() fs.FS { return s.files }
 // RequireCorpus returns an error if the root has only plain Markdown.
 func (s *Snapshot) RequireCorpus() error {
 	w := s.workspace
-	cfg := s.corpus.Config
+	sel := s.corpus.Selection()
 	switch {
-	case !cfg.Plain:
+	case !sel.Plain:
 		return nil
-	case len(cfg.Corpora) > 0:
+	case len(sel.Corpora) > 0:
 		return fmt.Errorf("%s has no corpus of principles, but %s does: name it with -C",
-			w.dir, w.DisplayPath(cfg.Corpora[0]))
+			w.dir, w.DisplayPath(sel.Corpora[0]))
 	}
 	return fmt.Errorf("%s has no corpus of principles yet: start one with atelier init %s, and then use -C %[2]s",
 		w.dir, w.DisplayPath("principles"))
@@ -161,15 +162,15 @@ func (s *Snapshot) RequirePrinciples() error {
 func (s *Snapshot) ScopeNotes() []string {
 	var notes []string
 	w := s.workspace
-	cfg := s.corpus.Config
+	sel := s.corpus.Selection()
 	for _, folder := range s.corpus.SeparateCorpora() {
 		notes = append(notes, fmt.Sprintf("Skipping %s, which is a separate corpus. "+
 			"To use it, run the command again with -C %[1]s", w.DisplayPath(folder)))
 	}
-	if cfg.Plain && cfg.File == "" && len(cfg.Corpora) == 0 {
-		notes = append(notes, "Reading all Markdown files. "+nextStep(cfg)+w.RootFlag())
+	if sel.Plain && sel.File == "" && len(sel.Corpora) == 0 {
+		notes = append(notes, "Reading all Markdown files. "+nextStep(sel)+w.RootFlag())
 	}
-	if count := len(xslices.Filter(s.corpus.Paths(), cfg.Omits)); count > 0 {
+	if count := len(xslices.Filter(s.corpus.Paths(), sel.Omits)); count > 0 {
 		notes = append(notes, fmt.Sprintf("The sparse checkout leaves out %s, whose findings aren't shown",
 			plaintext.Count(count, "document")))
 	}
@@ -188,8 +189,8 @@ func (s *Snapshot) UnreadWarnings() []string {
 }
 
 // nextStep returns what to do in a folder of plain Markdown to get a corpus.
-func nextStep(cfg *config.Config) string {
-	if cfg.Lists(".") {
+func nextStep(sel *filetree.Selection) string {
+	if sel.Lists(".") {
 		return "To create a configuration and a baseline, run atelier adopt"
 	}
 	return "To write down your own principles, run atelier init"

@@ -10,7 +10,6 @@ import (
 	"syscall"
 	"time"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/watch"
 	"atelier/internal/check"
@@ -20,7 +19,7 @@ import (
 // Watch calls changed when it starts, and after each change on disk that can affect a snapshot. It
 // returns when ctx ends. settings returns the latest configuration, and notef gets messages for the user.
 func (w *Workspace) Watch(
-	ctx context.Context, settings func() *config.Config, changed func(), notef func(string, ...any),
+	ctx context.Context, settings func() *filetree.Selection, changed func(), notef func(string, ...any),
 ) {
 	watcher := &watch.Watcher{
 		Files:   w.ExternalFiles(),
@@ -37,8 +36,8 @@ func (w *Workspace) Watch(
 
 // isBuildOutput reports whether a path is a file in a folder that git ignores. The folders themselves
 // stay watched, because .gitignore may change.
-func (w *Workspace) isBuildOutput(cfg *config.Config, name string) bool {
-	if path.Base(name) == ".gitignore" || !cfg.GitIgnores(path.Dir(name)) {
+func (w *Workspace) isBuildOutput(sel *filetree.Selection, name string) bool {
+	if path.Base(name) == ".gitignore" || !sel.GitIgnores(path.Dir(name)) {
 		return false
 	}
 	info, err := os.Lstat(filepath.Join(w.dir, name))
@@ -60,16 +59,16 @@ func pollingReason(reason error) string {
 // folders, and for the backup files of editors.
 //
 // For example, a change of "a.md~" is ignored. A change of .gitignore isn't, although that file is hidden.
-func ignoreEvent(cfg *config.Config, name string) bool {
-	if filetree.Reads(cfg, name) {
+func ignoreEvent(sel *filetree.Selection, name string) bool {
+	if filetree.Reads(sel, name) {
 		return false
 	}
 	base := path.Base(name)
 	isSetting := base == ".gitignore" || name == check.BaselineFile
-	leadsToInput := isWithin(cfg.Roadmap, name) || isWithin(cfg.Phase, name)
+	leadsToInput := isWithin(sel.Roadmap, name) || isWithin(sel.Phase, name)
 	if isSetting || leadsToInput {
 		return false
 	}
 	isBackup := strings.HasSuffix(base, "~") || strings.HasPrefix(base, "#")
-	return filetree.Skips(cfg, name) || isBackup
+	return filetree.Skips(sel, name) || isBackup
 }

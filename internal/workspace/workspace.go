@@ -42,8 +42,8 @@ type Workspace struct {
 	loader     *corpus.Loader
 	checkout   checkoutView
 	gitWarning sync.Once
-	// rulesFrom is the corpus that the agent files in this folder come from, or nil for its own.
-	rulesFrom *Workspace
+	// corpusFrom is the corpus that the agent files in this folder come from, or nil for its own.
+	corpusFrom *Workspace
 
 	mu       sync.Mutex
 	root     *os.Root

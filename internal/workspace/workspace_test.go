@@ -1,6 +1,7 @@
 package workspace
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -60,7 +61,7 @@ func findingsOf(t *testing.T, s *Snapshot) string {
 
 func apply(t *testing.T, w *Workspace, changes ...source.Change) {
 	t.Helper()
-	if _, err := w.Apply(changes); err != nil {
+	if _, err := w.Apply(context.Background(), changes); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -69,7 +70,7 @@ func apply(t *testing.T, w *Workspace, changes ...source.Change) {
 func TestInterruptedMoveKeepsTheOldFile(t *testing.T) {
 	text := []byte("# A\n")
 	dir := folderWith(t, map[string][]byte{"a.md": text, "taken": []byte("a file where the folder should be")})
-	applied, err := open(t, Options{Dir: dir}).Apply([]source.Change{
+	applied, err := open(t, Options{Dir: dir}).Apply(context.Background(), []source.Change{
 		{Path: "a.md", Old: text, Delete: true},
 		{Path: "b.md", New: text},
 		{Path: "taken/a.md", New: text},
@@ -120,7 +121,7 @@ func TestApplyWritesNothingAfterConflict(t *testing.T) {
 		"deleted":                     {Path: "gone.md", Old: []byte("old"), New: []byte("new")},
 	} {
 		w := open(t, Options{Dir: folderWith(t, map[string]string{"a.md": "saved"})})
-		_, err := w.Apply([]source.Change{{Path: "first.md", New: []byte("new")}, conflict})
+		_, err := w.Apply(context.Background(), []source.Change{{Path: "first.md", New: []byte("new")}, conflict})
 		entries, _ := os.ReadDir(w.Dir())
 		text, _ := os.ReadFile(filepath.Join(w.Dir(), "a.md"))
 		if !errors.Is(err, safefs.ErrChanged) || len(entries) != 1 || string(text) != "saved" {

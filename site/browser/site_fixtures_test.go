@@ -122,7 +122,7 @@ func everything(c *corpus.Corpus) site.Options {
 	}
 	return site.Options{
 		Title: "Tides & Quays", URL: "https://example.org" + base, Repository: "https://example.org/tides.git",
-		Changes: known, Findings: checktest.Run(c, workspace.Rules(), check.Options{}).Diagnostics,
+		Changes: known, Findings: checktest.Run(c, workspace.CheckRules(), check.Options{}).Diagnostics,
 	}
 }
 

@@ -34,7 +34,7 @@ func (s *builder) repositoryPath(name string) string { return path.Join(s.option
 
 // elsewhere returns the repository URL for a linked file that the site doesn't copy.
 func (s *builder) elsewhere(ref *corpus.Reference) string {
-	if ref.Status != corpus.Resolved || ref.UnpublishedReason == "" || s.Corpus.Config.GitIgnores(ref.Path) {
+	if ref.Status != corpus.Resolved || ref.UnpublishedReason == "" || s.Corpus.Checkout.GitIgnores(ref.Path) {
 		return ""
 	}
 	return s.options.Repository.File(s.repositoryPath(ref.Path))

@@ -24,7 +24,7 @@ import (
 // SiteMarker is the name of the file that marks a folder as a site that atelier has built.
 const SiteMarker = ".atelier-site"
 
-// A Config is the effective configuration of one run.
+// A Config has the effective settings of one run. Facts about the files are in a filetree.Checkout.
 type Config struct {
 	// File is the name of the configuration file, or "" if there isn't one.
 	File string
@@ -40,11 +40,6 @@ type Config struct {
 	Matrix, Review string
 	// Exclude has the globs of the files that aren't read at all.
 	Exclude []string
-	// GitIgnored are the files and folders that git ignores. They come from git
-	// and not from the configuration file, and are not read either.
-	GitIgnored map[string]bool
-	// Omitted has the files that a sparse checkout leaves out, and the submodules that aren't checked out.
-	Omitted map[string]bool
 	// Ignores are findings that are not reported in some files.
 	Ignores []Ignore
 	// Severity overrides the severity of rules or groups.
@@ -66,13 +61,8 @@ type Config struct {
 	// Plain means that no file has a role because of its place, see [Config.UsePlain]. To learn
 	// whether a tree has principles, use Corpus.HasDomains.
 	Plain bool
-	// Corpora are the folders of a plain tree that are corpora of their own, unless the settings exclude them.
-	Corpora []string
-	// Files are all files of a plain tree.
-	Files []string
 
-	listed     map[string]bool // files and the folders above them; nil lists all
-	text       *source.File    // of the configuration file, or nil
+	text       *source.File // of the configuration file, or nil
 	globs      []locatedGlob
 	files      []requiredFile
 	links      []locatedGlob
@@ -133,8 +123,6 @@ type Site struct {
 	Synonyms map[string][]string
 	// Exports lists the optional files to publish: "atelier.json" and "llms-full.txt".
 	Exports []string
-	// Folder is the path of the corpus in its repository, such as "docs/", or "". It isn't a setting.
-	Folder string
 }
 
 // locatedGlob is a configured glob or path, with the error to report if it matches nothing.
@@ -195,49 +183,21 @@ func (c *Config) HasLayout() bool {
 }
 
 // UsePlain configures a tree that isn't a corpus. All its Markdown files are documents,
-// except those in the folders of corpora and built sites.
-func (c *Config) UsePlain(files, corpora, sites []string) {
+// except those in some folders.
+func (c *Config) UsePlain(skipped []string) {
 	c.Plain = true
-	c.Corpora = xslices.Filter(corpora, func(folder string) bool { return !c.Excluded(path.Join(folder, FileName)) })
-	c.Files = files
 	c.Collections = []string{EveryFile}
 	c.Pages = nil
 	c.Manifest = ""
 	c.Roadmap = ""
 	c.Phase = "" // files of these names mean something else
-	for _, folder := range slices.Concat(corpora, sites) {
+	for _, folder := range skipped {
 		c.Exclude = append(c.Exclude, literal.Replace(folder)+"/**")
-	}
-	c.listFiles(files)
-}
-
-func (c *Config) listFiles(files []string) {
-	c.listed = map[string]bool{}
-	for _, file := range files {
-		if !source.IsMarkdown(file) {
-			continue
-		}
-		for ; !c.listed[file]; file = path.Dir(file) {
-			c.listed[file] = true // "." is above all
-		}
 	}
 }
 
 // literal escapes the special characters of a glob.
 var literal = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "{", `\{`)
-
-// Lists reports whether a file or folder may be read. Only [Config.UsePlain] leaves some out.
-func (c *Config) Lists(name string) bool { return c.listed == nil || c.listed[name] }
-
-// WithFiles returns the configuration for another revision, which has these files.
-func (c *Config) WithFiles(files []string) *Config {
-	other := *c
-	other.Omitted = nil
-	if c.Plain {
-		other.listFiles(files)
-	}
-	return &other
-}
 
 // FormerNamesFile returns the path of the manifest. Plain Markdown has none, except to record former names.
 func (c *Config) FormerNamesFile() string { return cmp.Or(c.Manifest, "MANIFEST.md") }
@@ -264,25 +224,6 @@ func (c *Config) SeverityOf(rule string) (diag.Severity, bool) {
 	group, _, _ := strings.Cut(rule, "/")
 	s, ok := c.Severity[group]
 	return s, ok
-}
-
-// Excluded reports whether a path is neither read nor published: it or a folder
-// above it is ignored by the configuration or by git.
-func (c *Config) Excluded(name string) bool { return Match(c.Exclude, name) || c.GitIgnores(name) }
-
-// GitIgnores reports whether git ignores a path or a folder above it.
-func (c *Config) GitIgnores(name string) bool { return hasPathOrFolder(c.GitIgnored, name) }
-
-// Omits reports whether a path belongs to the repository, but isn't checked out.
-func (c *Config) Omits(name string) bool { return hasPathOrFolder(c.Omitted, name) }
-
-func hasPathOrFolder(paths map[string]bool, name string) bool {
-	for at := name; len(paths) > 0 && at != "." && at != "/"; at = path.Dir(at) {
-		if paths[at] {
-			return true
-		}
-	}
-	return false
 }
 
 // Hidden reports whether a name in a path starts with a dot, as in .git/config.

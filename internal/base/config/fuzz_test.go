@@ -24,7 +24,7 @@ func FuzzParse(f *testing.F) {
 			return
 		}
 		c.Values()
-		c.Excluded("docs/a.md")
+		Match(c.Exclude, "docs/a.md")
 		c.Ignored("link/dangling", "docs/a.md")
 		_ = c.ValidateGlobs([]string{"docs/a.md"})
 	})

@@ -40,7 +40,7 @@ func TestCostlyGlobs(t *testing.T) {
 		for _, path := range []string{deep, long, strings.Repeat("a", 255)} {
 			start := time.Now()
 			for range 10 {
-				c.Excluded(path)
+				Match(c.Exclude, path)
 			}
 			if took := time.Since(start) / 10; took > 100*time.Millisecond {
 				t.Errorf("%s takes %v for one path", glob, took)

@@ -17,6 +17,7 @@ import (
 	"atelier/internal/check/checktest"
 	"atelier/internal/check/report"
 	"atelier/internal/corpus"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/feature/matrix"
 	"atelier/internal/feature/modeljson"
 	"atelier/internal/workspace"
@@ -67,11 +68,11 @@ func written(t *testing.T, loader *corpus.Loader, fsys fs.FS) []byte {
 	t.Helper()
 	cfg := config.Default()
 	cfg.Exclude = []string{"domains/*/ignored-*.md"}
-	c, err := new(corpus.Loader).Load(t.Context(), fsys, cfg)
+	c, err := new(corpus.Loader).Load(t.Context(), fsys, &filetree.Selection{Config: cfg})
 	if err != nil {
 		t.Fatal(err)
 	}
-	all := workspace.Rules()
+	all := workspace.CheckRules()
 	findings := report.New(c, all, checktest.Run(c, all, check.Options{}))
 	var out bytes.Buffer
 	for _, format := range []string{"json", "text"} {

@@ -153,7 +153,7 @@ func load(t *testing.T, fsys fs.FS) *corpus.Corpus {
 
 // findings returns the findings of a corpus without their places.
 func findings(c *corpus.Corpus, v view) []string {
-	outcome := checktest.Run(c, workspace.Rules(), check.Options{})
+	outcome := checktest.Run(c, workspace.CheckRules(), check.Options{})
 	var out []string
 	for i, d := range outcome.Diagnostics {
 		line := fmt.Sprintf("%s %s %s: %s", d.File.Path, d.Severity, d.Rule, v.shown(d.Message))

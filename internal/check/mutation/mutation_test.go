@@ -27,6 +27,7 @@ import (
 	"atelier/internal/check/checktest"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/corpustest"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/feature/genblock"
 	"atelier/internal/feature/matrix"
 	"atelier/internal/feature/scaffold"
@@ -162,7 +163,7 @@ type bench struct {
 }
 
 func newBench(t *testing.T) *bench {
-	b := &bench{loader: new(corpus.Loader), t: t, files: ownFiles(t), before: map[string]bool{}, every: checktest.WithOptIn(workspace.Rules())}
+	b := &bench{loader: new(corpus.Loader), t: t, files: ownFiles(t), before: map[string]bool{}, every: checktest.WithOptIn(workspace.CheckRules())}
 	b.sound = &Sound{Corpus: b.load(b.files), Random: rand.New(rand.NewPCG(1, 2))}
 	found := checktest.Run(b.sound.Corpus, b.every, check.Options{})
 	for i, d := range found.Diagnostics {
@@ -267,7 +268,7 @@ func describe(m Mutant, files map[string][]byte) string {
 }
 
 func (b *bench) load(files map[string][]byte) *corpus.Corpus {
-	c, err := b.loader.Load(context.Background(), uncopied{corpustest.FS(files)}, strictSeverities())
+	c, err := b.loader.Load(context.Background(), uncopied{corpustest.FS(files)}, &filetree.Selection{Config: strictSeverities()})
 	if err != nil {
 		panic(err) // the files lie in memory
 	}
@@ -276,7 +277,7 @@ func (b *bench) load(files map[string][]byte) *corpus.Corpus {
 
 // strictSeverities returns the default settings with the severities of a new corpus.
 var strictSeverities = sync.OnceValue(func() *config.Config {
-	strict, err := config.Parse(config.FileName, []byte(scaffold.StrictConfig), check.KnownNames(workspace.Rules()))
+	strict, err := config.Parse(config.FileName, []byte(scaffold.StrictConfig), check.KnownNames(workspace.CheckRules()))
 	if err != nil {
 		panic(err)
 	}

@@ -66,7 +66,7 @@ func TestPlantedCitations(t *testing.T) {
 			}
 			planted[hosts[i]] = slices.Concat(files[hosts[i]], []byte("\n## Planted\n\n"+c.sentence+"\n"))
 		}
-		found := checktest.Run(b.load(planted), workspace.Rules(), check.Options{}).Diagnostics
+		found := checktest.Run(b.load(planted), workspace.CheckRules(), check.Options{}).Diagnostics
 		for i, c := range plantedCitations {
 			line := bytes.Count(planted[hosts[i]], []byte("\n"))
 			least := c.severity

@@ -44,7 +44,7 @@ func TestRenames(t *testing.T) {
 	}
 	for name, files := range corpora {
 		t.Run(name, func(t *testing.T) {
-			r := &renamer{prose: map[string]string{}, bench: bench{loader: new(corpus.Loader), files: files, every: slices.DeleteFunc(workspace.Rules(), func(r *check.Rule) bool {
+			r := &renamer{prose: map[string]string{}, bench: bench{loader: new(corpus.Loader), files: files, every: slices.DeleteFunc(workspace.CheckRules(), func(r *check.Rule) bool {
 				return r.Name != "reference/title-mismatch"
 			})}}
 			for name, data := range files {

@@ -28,7 +28,7 @@ func formatUnreadFile(p *check.Pass) {
 	}
 	name := c.Config.Manifest
 	exists, _, _ := c.Find(name)
-	if why := filetree.SkipReason(c.Config, name); exists && why != "" {
+	if why := filetree.SkipReason(c.Selection(), name); exists && why != "" {
 		p.Report(diag.At(source.NewFile(name, nil), point(0), name).About(name).
 			Say("atelier doesn't read the manifest because %s", why).Help("stop ignoring the file"))
 	} else if !exists && len(misnamed) == 0 && name != config.Default().Manifest {
@@ -42,7 +42,7 @@ func formatUnreadFile(p *check.Pass) {
 func listedButSkipped(p *check.Pass, m *corpus.Manifest) {
 	for _, row := range m.Rows {
 		expected := config.Match(slices.Concat(p.Config.NamedDocuments(), config.Default().NamedDocuments()), row.Path)
-		if why := filetree.SkipReason(p.Config, row.Path); row.Exists && expected && why != "" {
+		if why := filetree.SkipReason(p.Corpus.Selection(), row.Path); row.Exists && expected && why != "" {
 			p.Report(diag.At(m.Document.File, row.NameSpan(), row.Path).About(row.Path).
 				Say("“%s” is listed, but atelier doesn't check it because %s", row.Path, why).
 				Help("include the document again, or remove its row"))

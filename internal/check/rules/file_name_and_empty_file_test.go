@@ -24,7 +24,7 @@ func group(t *testing.T, fsys fs.FS, groups ...string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	selected, err := check.Select(workspace.Rules(), groups, nil)
+	selected, err := check.Select(workspace.CheckRules(), groups, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,7 @@ func TestFixesKeepTheMeaning(t *testing.T) {
 		tree := checktest.Base()
 		start := string(tree[topic]) + "\nSee "
 		tree[topic] = []byte(start + text)
-		findings := checktest.Findings(t, tree, checktest.QuietOnBase(t, workspace.Rules()))
+		findings := checktest.Findings(t, tree, checktest.QuietOnBase(t, workspace.CheckRules()))
 		if errors, warnings, _ := diag.Count(findings); errors+warnings != 1 {
 			t.Errorf("%s: want one finding, got:\n%s", text, checktest.Lines(findings))
 		}
@@ -52,7 +52,7 @@ func TestFixesKeepTheMeaning(t *testing.T) {
 // P2 is deleted, and the heading of P3 gets its number. Citations of the old P2 must not follow.
 func TestDeletedPrincipleHasNoFix(t *testing.T) {
 	text := "# A\n\n### P1. Waits End\nText.\n\n### P2. Work is Undone\nSee `P2 Errors are Handled Once` and `P3 Work is Undone`.\n"
-	findings := checktest.Findings(t, map[string][]byte{"domains/a/first-principles.md": []byte(text)}, workspace.Rules())
+	findings := checktest.Findings(t, map[string][]byte{"domains/a/first-principles.md": []byte(text)}, workspace.CheckRules())
 	for _, d := range findings {
 		if d.Rule == "reference/title-mismatch" && d.Fix == nil {
 			return

@@ -34,16 +34,16 @@ func changedBase(t *testing.T, edits ...baseEdit) *corpus.Corpus {
 		}
 		files[e.path] = []byte(strings.Replace(text, e.before, e.after, 1))
 	}
-	return checktest.Load(t, files, workspace.Rules())
+	return checktest.Load(t, files, workspace.CheckRules())
 }
 
 // findingsOf returns the findings of one rule in a check by all of them.
 func findingsOf(c *corpus.Corpus, rule string) []string {
-	if !slices.ContainsFunc(workspace.Rules(), func(r *check.Rule) bool { return r.Name == rule }) {
+	if !slices.ContainsFunc(workspace.CheckRules(), func(r *check.Rule) bool { return r.Name == rule }) {
 		panic("unknown rule " + rule)
 	}
 	var out []string
-	for _, d := range checktest.Run(c, checktest.WithOptIn(workspace.Rules()), check.Options{}).Diagnostics {
+	for _, d := range checktest.Run(c, checktest.WithOptIn(workspace.CheckRules()), check.Options{}).Diagnostics {
 		if d.Rule == rule {
 			out = append(out, checktest.Concise(d))
 		}

@@ -45,7 +45,7 @@ func formatCorpus(t *testing.T) map[string][]byte {
 	add("ROADMAP.md", formatRoadmap)
 	add("review/decisions.md", "| D-002 | Links go both ways | rejected | v0.2 P1 | |\n")
 	add("MANIFEST.md", "| `matrix/principles-matrix.md` | Principles Matrix | v0.2 P1 | complete |\n")
-	add("matrix/principles-matrix.md", matrix.Pages[0].New(checktest.Load(t, files, workspace.Rules()), matrix.Render, "matrix/principles-matrix.md"))
+	add("matrix/principles-matrix.md", matrix.Pages[0].New(checktest.Load(t, files, workspace.CheckRules()), matrix.Render, "matrix/principles-matrix.md"))
 	return files
 }
 
@@ -55,7 +55,7 @@ func TestFormatEdits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	base, all, name := formatCorpus(t), checktest.QuietOnBase(t, workspace.Rules()), ""
+	base, all, name := formatCorpus(t), checktest.QuietOnBase(t, workspace.CheckRules()), ""
 	for line := range strings.SplitSeq(string(edits), "\n") {
 		if line == "" || line[0] == '#' {
 			continue

@@ -37,7 +37,7 @@ func TestManyFindings(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if found := checktest.Run(loaded, workspace.Rules(), check.Options{}).Diagnostics; len(found) < size/2 {
+				if found := checktest.Run(loaded, workspace.CheckRules(), check.Options{}).Diagnostics; len(found) < size/2 {
 					t.Fatalf("only %d findings", len(found))
 				}
 			})

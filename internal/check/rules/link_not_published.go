@@ -17,7 +17,7 @@ import (
 func linkNotPublished(p *check.Pass, d *corpus.Document) {
 	cited(p.Corpus, d, func(ref *corpus.Reference) {
 		switch {
-		case !ref.From.Published(), p.Config.Omits(ref.Path):
+		case !ref.From.Published(), p.Corpus.Checkout.Omits(ref.Path):
 		case ref.Problem == corpus.NotPublished:
 			p.Report(unpublishedTarget(p.Corpus, ref))
 		case ref.Link != nil && ref.Status == corpus.External && ref.Problem == corpus.NoProblem:
@@ -36,7 +36,7 @@ func unpublishedTarget(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic
 	inSeparateCorpus := slices.ContainsFunc(c.SeparateCorpora(), func(folder string) bool {
 		return filetree.InFolder(ref.Path, folder)
 	})
-	gitIgnores := c.Config.GitIgnores(ref.Path)
+	gitIgnores := c.Checkout.GitIgnores(ref.Path)
 	d := atPath(ref).Say("“%s” isn't published on the site: %s", ref.Path, ref.UnpublishedReason).
 		InfoIf(!c.IsStrict(ref.From.Path) && !gitIgnores) // most plain trees are read somewhere else
 	switch {

@@ -286,7 +286,7 @@ func pathTo(c *corpus.Corpus, ref *corpus.Reference, target string) string {
 		target += "/"
 	}
 	if strings.HasPrefix(written, "/") {
-		return "/" + escapePath(c.Config.Site.Folder+target)
+		return "/" + escapePath(c.Checkout.Folder+target)
 	}
 	return linkPath(ref, target)
 }

@@ -47,14 +47,14 @@ func edited(t *testing.T, edits ...edit) *corpus.Corpus {
 			tree[e.file] = []byte(strings.Replace(text, e.before, e.after, 1))
 		}
 	}
-	return checktest.Load(t, tree, workspace.Rules())
+	return checktest.Load(t, tree, workspace.CheckRules())
 }
 
 // linkRules returns the rules under test, with others that stand for rules which
 // break or need facts.
 func linkRules(t *testing.T, others ...*check.Rule) []*check.Rule {
 	t.Helper()
-	selected, err := check.Select(workspace.Rules(), []string{"link"}, nil)
+	selected, err := check.Select(workspace.CheckRules(), []string{"link"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -178,7 +178,7 @@ func TestManifestRowsAreNoReferences(t *testing.T) {
 // either.
 func TestGeneratedText(t *testing.T) {
 	begin, end := "\n<!-- atelier:begin block -->\n\n", "\n<!-- atelier:end -->\n"
-	selected, err := check.Select(checktest.QuietOnBase(t, workspace.Rules()), []string{"link", "markdown/accidental-list"}, nil)
+	selected, err := check.Select(checktest.QuietOnBase(t, workspace.CheckRules()), []string{"link", "markdown/accidental-list"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,9 +15,9 @@ import (
 // markdownFindings returns what a rule of the group markdown finds in one document.
 func markdownFindings(t *testing.T, rule, text string) []*diag.Diagnostic {
 	t.Helper()
-	c := checktest.Load(t, map[string][]byte{"review/notes.md": []byte("# Notes\n\n" + text)}, workspace.Rules())
+	c := checktest.Load(t, map[string][]byte{"review/notes.md": []byte("# Notes\n\n" + text)}, workspace.CheckRules())
 	var out []*diag.Diagnostic
-	for _, d := range checktest.Run(c, workspace.Rules(), check.Options{}).Diagnostics {
+	for _, d := range checktest.Run(c, workspace.CheckRules(), check.Options{}).Diagnostics {
 		if d.Rule == "markdown/"+rule {
 			out = append(out, d)
 		}

@@ -16,8 +16,8 @@ const docs = "../../../docs/"
 // TestRulesPage checks that docs/rules.md lists every rule, and that the folder
 // docs/rules has their pages. With -update, it writes both.
 func TestRulesPage(t *testing.T) {
-	want := map[string]string{docs + "rules.md": rulesPage(workspace.Rules())}
-	for _, r := range workspace.Rules() {
+	want := map[string]string{docs + "rules.md": rulesPage(workspace.CheckRules())}
+	for _, r := range workspace.CheckRules() {
 		want[docs+pageOf(r)] = r.Page
 	}
 	existing, err := filepath.Glob(docs + "rules/*.md")

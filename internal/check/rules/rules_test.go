@@ -15,7 +15,7 @@ import (
 func TestCatalog(t *testing.T) {
 	name := regexp.MustCompile(`^[a-z0-9-]+/[a-z0-9-]+$`)
 	sections := regexp.MustCompile(`(?s)\n## What it flags\n.*\n## Why\n.*\n## Example\n.*\n## Use instead\n`)
-	all := checktest.WithOptIn(workspace.Rules())
+	all := checktest.WithOptIn(workspace.CheckRules())
 	for i, r := range all {
 		for need, ok := range map[string]bool{
 			"a name of the form group/what-it-flags":                    name.MatchString(r.Name),
@@ -36,12 +36,12 @@ func TestCatalog(t *testing.T) {
 var update = flag.Bool("update", false, "rewrite the expected findings of the cases, and the pages in docs/")
 
 func TestBaseCorpus(t *testing.T) {
-	for _, d := range checktest.Findings(t, checktest.Base(), checktest.WithOptIn(workspace.Rules())) {
+	for _, d := range checktest.Findings(t, checktest.Base(), checktest.WithOptIn(workspace.CheckRules())) {
 		t.Errorf("%s fires on the corpus that the cases share, so the cases of other rules run without it; "+
 			"correct the rule, or internal/check/checktest/base.txtar:\n%s", d.Rule, checktest.Concise(d))
 	}
 }
 
 func TestCases(t *testing.T) {
-	checktest.RunCases(t, rules.Checks, workspace.Rules(), *update)
+	checktest.RunCases(t, rules.Checks, workspace.CheckRules(), *update)
 }

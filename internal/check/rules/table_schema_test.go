@@ -27,7 +27,7 @@ func TestSchemaRules(t *testing.T) {
 		}
 		slices.Sort(names)
 		for _, name := range slices.Compact(names) {
-			if name != "" && !slices.ContainsFunc(workspace.Rules(), func(r *check.Rule) bool { return r.Name == name }) {
+			if name != "" && !slices.ContainsFunc(workspace.CheckRules(), func(r *check.Rule) bool { return r.Name == name }) {
 				t.Errorf("the table %q needs a rule %s; add it to catalog.go, or name another rule in the schema", s.Name, name)
 			}
 		}

@@ -31,7 +31,7 @@ func sample(t *testing.T, before, after string) map[string][]byte {
 // file, and the rules given.
 func findings(t *testing.T, c *corpus.Corpus, name string, others ...*check.Rule) []*diag.Diagnostic {
 	t.Helper()
-	selected, err := check.Select(workspace.Rules(), []string{"table", "trace", "violation"}, nil)
+	selected, err := check.Select(workspace.CheckRules(), []string{"table", "trace", "violation"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func TestUnsafeFixes(t *testing.T) {
 	} {
 		t.Run(test.rule, func(t *testing.T) {
 			files := sample(t, test.before, test.after)
-			found := findings(t, checktest.Load(t, files, workspace.Rules()), test.rule)
+			found := findings(t, checktest.Load(t, files, workspace.CheckRules()), test.rule)
 			if len(found) != 1 || found[0].Fix == nil || found[0].Fix.Safe {
 				t.Fatalf("got %d findings, want one with a fix that is not safe", len(found))
 			}
@@ -72,7 +72,7 @@ func TestUnsafeFixes(t *testing.T) {
 				t.Errorf("the fixed file lacks %q:\n%s", test.want, content)
 			}
 			files[samplePath] = content
-			for _, d := range findings(t, checktest.Load(t, files, workspace.Rules()), test.rule) {
+			for _, d := range findings(t, checktest.Load(t, files, workspace.CheckRules()), test.rule) {
 				t.Errorf("left after the fix: %s", checktest.Concise(d))
 			}
 		})
@@ -90,7 +90,7 @@ func TestNoFix(t *testing.T) {
 		{"table/invalid-cell", "(nothing grants it) | P2 Order", "(nothing grants it) | The Order"},
 		{"table/invalid-cell", "| Order assumed (nothing grants it) |", "| |"},
 	} {
-		found := findings(t, checktest.Load(t, sample(t, test.before, test.after), workspace.Rules()), test.rule)
+		found := findings(t, checktest.Load(t, sample(t, test.before, test.after), workspace.CheckRules()), test.rule)
 		if len(found) != 1 {
 			t.Errorf("%s: got %d findings, want one", test.rule, len(found))
 			continue
@@ -107,7 +107,7 @@ func TestLastLine(t *testing.T) {
 	files := sample(t, "\n## 4. Relationship", "\n## 4. Relationship")
 	before, _, _ := bytes.Cut(files[samplePath], []byte("\n## 3. What"))
 	files[samplePath] = append(bytes.TrimSpace(before), "\n"+strings.TrimSpace(rowThree)...)
-	found := findings(t, checktest.Load(t, files, workspace.Rules()), "trace/duplicate-row")
+	found := findings(t, checktest.Load(t, files, workspace.CheckRules()), "trace/duplicate-row")
 	if len(found) != 1 || found[0].Fix == nil || !found[0].Fix.Safe {
 		t.Fatalf("got %d findings, want one with a safe fix", len(found))
 	}

@@ -58,7 +58,7 @@ func TestWithholdingLeavesOneFinding(t *testing.T) {
 	for name, content := range corpustest.Generate(12) {
 		sound[name] = string(content)
 	}
-	all := checktest.QuietOnBase(t, workspace.Rules())
+	all := checktest.QuietOnBase(t, workspace.CheckRules())
 	for seed := range uint64(longtest.Size(30, 150)) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		files := damage(random, sound)

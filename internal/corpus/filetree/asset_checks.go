@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/svg"
 )
@@ -28,24 +27,24 @@ var published = []string{
 const MaxAssetSize = 100 << 20
 
 // AssetProblem returns the reason why the site doesn't copy an asset, or "".
-func (t *Tree) AssetProblem(cfg *config.Config, name string) string {
+func (t *Tree) AssetProblem(sel *Selection, name string) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	why, known := t.assetProblems[name]
 	if !known {
-		why = t.checkAsset(cfg, name)
+		why = t.checkAsset(sel, name)
 		t.assetProblems[name] = why
 	}
 	return why
 }
 
-func (t *Tree) checkAsset(cfg *config.Config, name string) string {
-	if why := ExclusionReason(cfg, name); why != "" {
+func (t *Tree) checkAsset(sel *Selection, name string) string {
+	if why := ExclusionReason(sel, name); why != "" {
 		return why
 	}
 	ending := strings.ToLower(strings.TrimPrefix(path.Ext(name), "."))
 	switch {
-	case cfg.Omits(name):
+	case sel.Omits(name):
 		return "it isn't checked out"
 	case ending == "":
 		return "files without an extension are never published"

@@ -14,18 +14,18 @@ import (
 // Skips reports whether a folder is skipped. This applies to hidden folders except .github,
 // dependencies outside a collection, and (in a corpus) names that start with an underscore.
 // For example, it skips vendor and domains/_drafts, but not the domain in domains/vendor.
-func Skips(cfg *config.Config, name string) bool {
+func Skips(sel *Selection, name string) bool {
 	base := path.Base(name)
 	if name == GitHubFolder {
 		return false
 	}
-	if strings.HasPrefix(base, ".") || (strings.HasPrefix(base, "_") && !cfg.Plain) {
+	if strings.HasPrefix(base, ".") || (strings.HasPrefix(base, "_") && !sel.Plain) {
 		return true
 	}
 	if base != "node_modules" && base != "vendor" {
 		return false
 	}
-	for _, glob := range cfg.Collections {
+	for _, glob := range sel.Collections {
 		if root := CollectionRoot(glob); root != "." && strings.HasPrefix(name, root+"/") {
 			return false
 		}
@@ -34,44 +34,44 @@ func Skips(cfg *config.Config, name string) bool {
 }
 
 // Reads reports whether a file at this path would be read as a document.
-func Reads(cfg *config.Config, name string) bool {
-	skipped := UnreadReason(cfg, name) != ""
+func Reads(sel *Selection, name string) bool {
+	skipped := UnreadReason(sel, name) != ""
 	if rest, found := strings.CutPrefix(name, GitHubFolder+"/"); found {
-		skipped = config.Hidden(rest) || cfg.Excluded(name)
+		skipped = config.Hidden(rest) || sel.Excluded(name)
 	}
-	return !skipped && config.MatchDocument(cfg.Documents(), name)
+	return !skipped && config.MatchDocument(sel.Documents(), name)
 }
 
 // UnreadReason is like [ExclusionReason], but allows the roadmap and the phase file to be in a hidden folder.
-func UnreadReason(cfg *config.Config, name string) string {
-	if config.Hidden(name) && (name == cfg.Roadmap || name == cfg.Phase) {
-		return settingsReason(cfg, name)
+func UnreadReason(sel *Selection, name string) string {
+	if config.Hidden(name) && (name == sel.Roadmap || name == sel.Phase) {
+		return settingsReason(sel, name)
 	}
-	return ExclusionReason(cfg, name)
+	return ExclusionReason(sel, name)
 }
 
 // ExclusionReason returns the reason why a path is neither read nor published, regardless
 // of collections, or "". For example, .notes/a.md is hidden, and node_modules/a/README.md is in a skipped folder.
-func ExclusionReason(cfg *config.Config, name string) string {
+func ExclusionReason(sel *Selection, name string) string {
 	if config.Hidden(name) {
 		return "it is hidden or in a hidden folder"
 	}
 	for dir := path.Dir(name); dir != "." && dir != "/"; dir = path.Dir(dir) {
-		if Skips(cfg, dir) {
+		if Skips(sel, dir) {
 			return fmt.Sprintf("atelier skips folders named “%s”", path.Base(dir))
 		}
 	}
-	return settingsReason(cfg, name)
+	return settingsReason(sel, name)
 }
 
 // settingsReason returns why the settings or git leave out a path, or "".
-func settingsReason(cfg *config.Config, name string) string {
+func settingsReason(sel *Selection, name string) string {
 	switch {
-	case slices.ContainsFunc(cfg.Corpora, func(folder string) bool { return InFolder(name, folder) }):
+	case slices.ContainsFunc(sel.Corpora, func(folder string) bool { return InFolder(name, folder) }):
 		return "it is in a separate corpus"
-	case config.Match(cfg.Exclude, name):
+	case config.Match(sel.Exclude, name):
 		return "the configuration excludes it"
-	case cfg.Excluded(name):
+	case sel.Excluded(name):
 		return "git ignores it"
 	}
 	return ""
@@ -79,22 +79,22 @@ func settingsReason(cfg *config.Config, name string) string {
 
 // SkipReason returns why a file isn't read as a document, as a clause such as "git ignores it".
 // It returns "" if the file is read.
-func SkipReason(cfg *config.Config, name string) string {
-	why := UnreadReason(cfg, name)
-	if why == "" && !Reads(cfg, name) {
+func SkipReason(sel *Selection, name string) string {
+	why := UnreadReason(sel, name)
+	if why == "" && !Reads(sel, name) {
 		return "it isn't in “collections” or “pages”"
 	}
 	return why
 }
 
-func (t *Tree) noteSkipped(cfg *config.Config, folder string) {
+func (t *Tree) noteSkipped(sel *Selection, folder string) {
 	encloses := func(glob string) bool { return strings.HasPrefix(folder, CollectionRoot(glob)+"/") }
-	if !Skips(cfg, folder) {
+	if !Skips(sel, folder) {
 		return
 	}
-	globs := cfg.Collections
-	if strings.HasPrefix(path.Base(folder), "_") && cfg.IsOtherFolder(folder) {
-		globs = cfg.Pages
+	globs := sel.Collections
+	if strings.HasPrefix(path.Base(folder), "_") && sel.IsOtherFolder(folder) {
+		globs = sel.Pages
 	} else if !slices.ContainsFunc(globs, encloses) {
 		return
 	}
@@ -102,7 +102,7 @@ func (t *Tree) noteSkipped(cfg *config.Config, folder string) {
 	isMarker := func(e fs.DirEntry) bool { return e.Name() == config.SiteMarker }
 	isDocument := func(e fs.DirEntry) bool {
 		name := path.Join(folder, e.Name())
-		return source.IsMarkdown(name) && config.Match(globs, name) && !cfg.Excluded(name)
+		return source.IsMarkdown(name) && config.Match(globs, name) && !sel.Excluded(name)
 	}
 	if slices.ContainsFunc(entries, isDocument) && !slices.ContainsFunc(entries, isMarker) {
 		t.Skipped = append(t.Skipped, folder)

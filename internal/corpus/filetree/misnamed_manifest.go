@@ -22,23 +22,23 @@ var (
 
 // findMisnamedFiles reports optional files that exist under nearly the right name. Otherwise, a
 // typo would turn off the rules that need them.
-func (t *Tree) findMisnamedFiles(cfg *config.Config) {
-	if cfg.Plain {
+func (t *Tree) findMisnamedFiles(sel *Selection) {
+	if sel.Plain {
 		return
 	}
-	t.findMisnamed(cfg, cfg.Manifest, manifestContent)
-	t.findMisnamed(cfg, cfg.Roadmap, roadmapContent)
-	t.findMisnamed(cfg, cfg.Phase, stateContent)
+	t.findMisnamed(sel, sel.Manifest, manifestContent)
+	t.findMisnamed(sel, sel.Roadmap, roadmapContent)
+	t.findMisnamed(sel, sel.Phase, stateContent)
 }
 
-func (t *Tree) findMisnamed(cfg *config.Config, want string, content *regexp.Regexp) {
+func (t *Tree) findMisnamed(sel *Selection, want string, content *regexp.Regexp) {
 	if exists, _, _ := t.Find(want); exists {
 		return
 	}
 	dir := path.Dir(want)
 	for _, base := range slices.Sorted(maps.Keys(t.List(dir))) {
 		name := path.Join(dir, base)
-		if !similarFileName(base, path.Base(want)) || ExclusionReason(cfg, name) != "" {
+		if !similarFileName(base, path.Base(want)) || ExclusionReason(sel, name) != "" {
 			continue
 		}
 		if data, _ := t.Read(name); content.Match(data) {

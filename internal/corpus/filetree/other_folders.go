@@ -12,8 +12,8 @@ import (
 
 // isSeparate reports whether a folder that no setting names is a built site or a corpus of its own. It records
 // such a corpus.
-func (t *Tree) isSeparate(cfg *config.Config, folder string) bool {
-	if cfg.Plain || !cfg.IsOtherFolder(folder) { // the settings of a plain tree already exclude them
+func (t *Tree) isSeparate(sel *Selection, folder string) bool {
+	if sel.Plain || !sel.IsOtherFolder(folder) { // the settings of a plain tree already exclude them
 		return false
 	}
 	entries := t.List(folder)
@@ -28,7 +28,7 @@ func (t *Tree) isSeparate(cfg *config.Config, folder string) bool {
 	}
 	switch settings := path.Join(folder, config.FileName); {
 	case !isCorpus:
-	case cfg.Excluded(folder), cfg.Excluded(settings):
+	case sel.Excluded(folder), sel.Excluded(settings):
 		t.Ignored = append(t.Ignored, folder, settings) // so that the glob matches something
 	default:
 		t.Corpora = append(t.Corpora, folder)
@@ -37,9 +37,9 @@ func (t *Tree) isSeparate(cfg *config.Config, folder string) bool {
 }
 
 // addHiddenRoadmap adds the roadmap if it is in a hidden folder, which the walk doesn't enter.
-func (t *Tree) addHiddenRoadmap(cfg *config.Config) {
-	name := cfg.Roadmap
-	if !config.Hidden(name) || UnreadReason(cfg, name) != "" || slices.Contains(t.Documents, name) {
+func (t *Tree) addHiddenRoadmap(sel *Selection) {
+	name := sel.Roadmap
+	if !config.Hidden(name) || UnreadReason(sel, name) != "" || slices.Contains(t.Documents, name) {
 		return
 	}
 	if info, err := fs.Lstat(t.fsys, name); err == nil && !info.IsDir() {
@@ -49,8 +49,8 @@ func (t *Tree) addHiddenRoadmap(cfg *config.Config) {
 
 // HiddenRoadmaps returns the files in hidden folders that are named like the roadmap, unless the settings say which
 // file the roadmap is.
-func (t *Tree) HiddenRoadmaps(cfg *config.Config) (names []string) {
-	if cfg.Plain || cfg.Origins["roadmap"] != "" {
+func (t *Tree) HiddenRoadmaps(sel *Selection) (names []string) {
+	if sel.Plain || sel.Origins["roadmap"] != "" {
 		return nil
 	}
 	for _, folder := range t.hidden {
@@ -61,9 +61,9 @@ func (t *Tree) HiddenRoadmaps(cfg *config.Config) (names []string) {
 			case left < 0:
 				return fs.SkipAll
 			case err != nil:
-			case entry.IsDir() && (safefs.IsGitDir(entry.Name()) || cfg.GitIgnores(name)):
+			case entry.IsDir() && (safefs.IsGitDir(entry.Name()) || sel.GitIgnores(name)):
 				return fs.SkipDir
-			case entry.Type().IsRegular() && strings.EqualFold(entry.Name(), cfg.Roadmap) && !cfg.Excluded(name):
+			case entry.Type().IsRegular() && strings.EqualFold(entry.Name(), sel.Roadmap) && !sel.Excluded(name):
 				names = append(names, name)
 			}
 			return nil

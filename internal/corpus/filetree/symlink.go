@@ -82,8 +82,8 @@ func (t *Tree) entry(dir, name string) (exists, link bool) {
 
 // reportSymlinks reports symbolic links to documents or domains that aren't read under their own path.
 // For example, domains/api/a.md may link to another document, but not to a file outside the root.
-func (t *Tree) reportSymlinks(cfg *config.Config) {
-	globs := cfg.NamedDocuments()
+func (t *Tree) reportSymlinks(sel *Selection) {
+	globs := sel.NamedDocuments()
 	var missing []string
 	for _, name := range t.linked {
 		real, err := t.Resolve(name)
@@ -112,7 +112,7 @@ func (t *Tree) reportSymlinks(cfg *config.Config) {
 			missing = append(missing, name)
 		case !config.Match(globs, config.PrinciplesOf(name)):
 			continue
-		case err == ErrOutside && (path.Ext(name) != "" || !config.Match(cfg.Collections, config.PrinciplesOf(name))):
+		case err == ErrOutside && (path.Ext(name) != "" || !config.Match(sel.Collections, config.PrinciplesOf(name))):
 			continue // probably a link to a file: a domain is named like a folder
 		case err == nil && (!exists || !folder || t.reads(real)):
 			continue

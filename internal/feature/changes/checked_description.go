@@ -179,9 +179,9 @@ func (r *revision) uncheckedFiles() *watchedList {
 // whyUnchecked returns why a mistake in a file can't fail the check, or "" if it can.
 func whyUnchecked(c *corpus.Corpus, name string) string {
 	switch {
-	case c.Config.Omits(name):
+	case c.Checkout.Omits(name):
 		return ""
-	case c.Document(name) == nil && c.Config.GitIgnores(name):
+	case c.Document(name) == nil && c.Checkout.GitIgnores(name):
 		return "git ignores it"
 	case c.Document(name) == nil:
 		return "it isn't among the documents of the corpus"
@@ -203,7 +203,7 @@ func followDocuments(before, after *corpus.Corpus) map[string]string {
 			deleted[stem(d.Path)] = d.Path
 		}
 	}
-	for _, name := range slices.Concat(after.Config.Files, after.Paths()) {
+	for _, name := range slices.Concat(after.Checkout.Files, after.Paths()) {
 		if old := deleted[stem(name)]; old != "" && files[name] == "" {
 			files[name] = old
 		}

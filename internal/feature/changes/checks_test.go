@@ -12,5 +12,5 @@ import (
 var update = flag.Bool("update", false, "rewrite the expected findings of the cases")
 
 func TestCases(t *testing.T) {
-	checktest.RunCases(t, changes.Checks, workspace.Rules(), *update)
+	checktest.RunCases(t, changes.Checks, workspace.CheckRules(), *update)
 }

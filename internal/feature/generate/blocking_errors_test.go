@@ -14,7 +14,7 @@ import (
 
 // TestOnlyTheDeclaredReachBlocks has, for some places, the smallest reach that blocks each generator.
 func TestOnlyTheDeclaredReachBlocks(t *testing.T) {
-	c := checktest.Load(t, checktest.Base(), workspace.Rules())
+	c := checktest.Load(t, checktest.Base(), workspace.CheckRules())
 	for _, test := range []struct {
 		path, text         string
 		matrix, checklists check.Reach

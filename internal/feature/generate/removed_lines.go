@@ -3,6 +3,7 @@ package generate
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"path"
 	"regexp"
 	"slices"
@@ -27,7 +28,7 @@ type Line struct {
 }
 
 // An Origin returns a corpus from which the blocks in some files may have been generated, or nil.
-type Origin func(paths []string) *corpus.Corpus
+type Origin func(ctx context.Context, paths []string) *corpus.Corpus
 
 // RemovedLines returns the lines of generated blocks that the changes remove, and that a person may have written.
 //
@@ -35,7 +36,7 @@ type Origin func(paths []string) *corpus.Corpus
 // it is still there after the changes, or if atelier generates it from one of the origins. They are called in order,
 // while a line is in doubt. A row of the matrix is still there if only its core principles or counts differ.
 // A line that several files lose is returned once.
-func RemovedLines(changes []source.Change, origins ...Origin) []Line {
+func RemovedLines(ctx context.Context, changes []source.Change, origins ...Origin) []Line {
 	var lines []Line
 	var texts []string
 	for _, c := range changes {
@@ -52,7 +53,7 @@ func RemovedLines(changes []source.Change, origins ...Origin) []Line {
 			return nil
 		}
 		paths := slices.Compact(xslices.Map(lines, func(l Line) string { return l.Path }))
-		if c := origin(paths); c != nil {
+		if c := origin(ctx, paths); c != nil {
 			lines = withoutKnown(lines, generatedTexts(c))
 		}
 	}

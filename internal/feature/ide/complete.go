@@ -158,7 +158,7 @@ func (x *completer) addOtherFiles(fits func(name string) bool) {
 			continue
 		}
 		exists, isFolder, _ := x.corpus.Find(name)
-		if exists && !isFolder && filetree.ExclusionReason(x.corpus.Config, name) == "" {
+		if exists && !isFolder && filetree.ExclusionReason(x.corpus.Selection(), name) == "" {
 			x.found = append(x.found, Completion{Text: destination, Kind: File})
 		}
 	}
@@ -169,7 +169,7 @@ func (x *completer) linkTo(name string) string {
 	relative, _ := filepath.Rel(path.Dir(x.document.Path), name) // both start at the root
 	switch relative = filepath.ToSlash(relative); {
 	case strings.HasPrefix(x.typed, "/"):
-		relative = "/" + x.corpus.Config.Site.Folder + name
+		relative = "/" + x.corpus.Checkout.Folder + name
 	case strings.HasPrefix(x.typed, "./"):
 		relative = "./" + relative
 	}

@@ -1,6 +1,7 @@
 package ide
 
 import (
+	"context"
 	"slices"
 
 	"atelier/internal/base/diag"
@@ -40,7 +41,7 @@ func QuickFixes(findings map[string][]*diag.Diagnostic, path string, firstLine, 
 
 // nameRemovedText adds the lines that a fix removes from generated blocks to its title.
 func nameRemovedText(fix QuickFix) QuickFix {
-	lines := generate.RemovedLines(diag.Changes(fix.Edits))
+	lines := generate.RemovedLines(context.Background(), diag.Changes(fix.Edits))
 	if len(lines) > 0 {
 		quoted := xslices.Map(lines, func(l generate.Line) string { return "“" + l.Text + "”" })
 		fix.Fix = &diag.Fix{Title: fix.Title + ", and remove " + plaintext.List(quoted, "and"), Edits: fix.Edits}

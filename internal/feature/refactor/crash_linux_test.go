@@ -33,7 +33,7 @@ func renameDomain(dir string) error {
 	if err != nil {
 		return err
 	}
-	return transaction.Commit(result.Changes)
+	return transaction.Commit(context.Background(), result.Changes)
 }
 
 // TestMain also serves as the process that crashes. A file size limit makes writes fail partway, as a full disk does.

@@ -28,7 +28,7 @@ func (p *Plan) FormerNameChanges(after *corpus.Corpus) ([]source.Change, error) 
 		return nil, nil
 	}
 	name := after.Config.FormerNamesFile()
-	if why := filetree.SkipReason(after.Config, name); why != "" {
+	if why := filetree.SkipReason(after.Selection(), name); why != "" {
 		return nil, fmt.Errorf("cannot record the former name in %s, because %s; stop ignoring the file", name, why)
 	}
 	p.summarize("recorded the former name in %s", name)

@@ -1,6 +1,7 @@
 package refactor_test
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -47,7 +48,7 @@ func newTrial(t *testing.T, seed uint64) *trial {
 	tr := &trial{t, m, must(workspace.Open(workspace.Options{Dir: dir})), rand.New(rand.NewPCG(seed, 0))}
 	t.Cleanup(tr.workspace.Close)
 	s := tr.snapshot()
-	must(tr.workspace.Apply(must(generate.Matrix.Changes(s.Corpus(), s.FS()))))
+	must(tr.workspace.Apply(context.Background(), must(generate.Matrix.Changes(s.Corpus(), s.FS()))))
 	return tr
 }
 
@@ -63,7 +64,7 @@ func (t *trial) apply(operation refactor.Operation) {
 		t.Fatal(err)
 	}
 	t.Log(result.Summary)
-	must(0, must(t.workspace.Begin("test")).Commit(result.Changes))
+	must(0, must(t.workspace.Begin("test")).Commit(context.Background(), result.Changes))
 }
 
 // pick returns one of a few words, so that old names come back.
@@ -128,8 +129,8 @@ func (t *trial) insert(d *domain, after int, title string) {
 	d.principles = slices.Insert(d.principles, after+1, &principle{d.highest, title})
 	old := t.read(d.first())
 	text := strings.NewReplacer(title+"\n", title+"\n\n"+t.statement()+"\n", "| | |\n", "| C1 | It holds |\n", "\n| | ", fmt.Sprintf("\n| Mistake %d | ", d.highest)).Replace(old)
-	must(t.workspace.Apply([]source.Change{{Path: d.first(), Old: []byte(old), New: []byte(text)}}))
-	must(t.workspace.Apply(generate.Refresh(t.snapshot().Corpus())))
+	must(t.workspace.Apply(context.Background(), []source.Change{{Path: d.first(), Old: []byte(old), New: []byte(text)}}))
+	must(t.workspace.Apply(context.Background(), generate.Refresh(t.snapshot().Corpus())))
 }
 
 func (t *trial) compareWithModel() {

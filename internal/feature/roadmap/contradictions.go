@@ -48,7 +48,7 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		}
 		laterWithoutPhase := !row.Since.HasPhase && row.Since.Compare(delivered.Place) > 0
 		if stated == nil && !laterWithoutPhase {
-			continue // unknownPhases reports a phase that the roadmap lacks
+			continue // roadmapUnknownPhase reports a phase that the roadmap lacks
 		}
 		_, inFolder := spans[delivery{stated, path.Dir(row.Path)}]
 		if row.Since.Compare(delivered.Place) < 0 && (inFolder || len(stated.Deliverables) == 0) {

@@ -61,7 +61,7 @@ func (s *State) Span(name string) source.Span {
 
 // Files returns the path of phase.json, the only file other than documents that this package reads.
 func Files(c *corpus.Corpus) []string {
-	if filetree.UnreadReason(c.Config, c.Config.Phase) != "" {
+	if filetree.UnreadReason(c.Selection(), c.Config.Phase) != "" {
 		return nil
 	}
 	return []string{c.Config.Phase}
@@ -73,7 +73,7 @@ func FindStates(c *corpus.Corpus, folder string) (names []string) {
 	entries, _ := fs.ReadDir(c.FS(), folder) // an unreadable folder has none
 	for _, entry := range entries {
 		name := path.Join(folder, entry.Name())
-		if path.Ext(name) != ".json" || c.Config.Excluded(name) {
+		if path.Ext(name) != ".json" || c.Selection().Excluded(name) {
 			continue
 		}
 		var keys map[string]json.RawMessage
@@ -100,12 +100,12 @@ func stateFile(c *corpus.Corpus) (*source.File, []*diag.Diagnostic) {
 	if exists, isFolder, _ := c.Find(name); !exists || isFolder {
 		return nil, nil
 	}
-	why := filetree.UnreadReason(c.Config, name)
+	why := filetree.UnreadReason(c.Selection(), name)
 	if why == "" {
 		return c.File(name)
 	}
 	hint := "set a different path in atelier.yaml"
-	if c.Config.GitIgnores(name) {
+	if c.Checkout.GitIgnores(name) {
 		hint = "add it to git, or " + hint
 	}
 	return nil, parse.Unreadable(name, "the file was skipped: "+why, hint).Problems

@@ -23,7 +23,7 @@ func Domain(c *corpus.Corpus, name, title string, principles []string) (source.C
 	if !strings.Contains(folder, "/") {
 		folder = path.Join(firstCollection(c), folder)
 	}
-	for _, other := range c.Config.Corpora {
+	for _, other := range c.Checkout.Corpora {
 		if strings.HasPrefix(folder, other+"/") {
 			return source.Change{}, fmt.Errorf("%s is a separate corpus; to add the domain there, "+
 				"use -C with that folder, or else name a path outside it, such as rules/%s", other, path.Base(folder))

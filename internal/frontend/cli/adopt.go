@@ -74,7 +74,7 @@ func (o *adoptOptions) run(ctx context.Context, _ []string) error {
 	if baseline.Findings > 0 {
 		files = append(files, baseline.Change)
 	}
-	if err := o.apply(s.Workspace(), append(files, s.IgnoreSite()...)); err != nil {
+	if err := o.apply(ctx, s.Workspace(), append(files, s.IgnoreSite()...)); err != nil {
 		return err
 	}
 	if baseline.Findings > 0 {

@@ -97,11 +97,13 @@ func (o *agentsSyncOptions) run(ctx context.Context, _ []string) error {
 	case o.check || o.dryRun:
 		return o.printDiff("", plan.Changes...)
 	}
-	return o.write(project, plan, rules)
+	return o.write(ctx, project, plan, rules)
 }
 
-func (o *agentsSyncOptions) write(project *workspace.Workspace, plan *agentfiles.Plan, rules *review.RuleSet) error {
-	applied, err := project.Apply(plan.Changes)
+func (o *agentsSyncOptions) write(
+	ctx context.Context, project *workspace.Workspace, plan *agentfiles.Plan, rules *review.RuleSet,
+) error {
+	applied, err := project.Apply(ctx, plan.Changes)
 	for _, c := range applied {
 		if c.Delete {
 			o.note("deleted %s", c.Path)

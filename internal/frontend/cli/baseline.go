@@ -82,7 +82,7 @@ func (o *baselineOptions) runWrite(ctx context.Context, _ []string) error {
 		update.Path = o.file
 		update.Old = old
 	}
-	return o.save(s, update)
+	return o.save(ctx, s, update)
 }
 
 func (o *baselineOptions) runPrune(ctx context.Context, _ []string) error {
@@ -101,10 +101,12 @@ func (o *baselineOptions) runPrune(ctx context.Context, _ []string) error {
 		o.note("all entries are still needed")
 		return nil
 	}
-	return o.save(s, update)
+	return o.save(ctx, s, update)
 }
 
-func (o *baselineOptions) save(s *workspace.Snapshot, update *workspace.BaselineUpdate) (err error) {
+func (o *baselineOptions) save(
+	ctx context.Context, s *workspace.Snapshot, update *workspace.BaselineUpdate,
+) (err error) {
 	switch {
 	case o.dryRun && o.file == "":
 		return o.printDiff(s.Workspace().PrefixFrom(""), update.Change)
@@ -113,7 +115,7 @@ func (o *baselineOptions) save(s *workspace.Snapshot, update *workspace.Baseline
 	}
 	s.RecoverWrites()
 	if o.file == "" {
-		_, err = s.Workspace().Apply([]source.Change{update.Change})
+		_, err = s.Workspace().Apply(ctx, []source.Change{update.Change})
 	} else if err = s.CheckNotCorpusFile(o.file); err == nil {
 		err = workspace.RewriteOutput(o.file, update.Old, update.New)
 	}

@@ -137,7 +137,7 @@ func (o *checkOptions) checkOrFix(ctx context.Context, s *workspace.Snapshot) (*
 	if o.dryRun {
 		return findings, o.printDiff(w.PrefixFrom(""), changes...)
 	}
-	applied, err := w.Apply(changes)
+	applied, err := w.Apply(ctx, changes)
 	for _, c := range applied {
 		o.note("fixed %s", c.Path) // as in the findings
 	}

@@ -38,7 +38,7 @@ func (o *configOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	defer w.Close()
-	cfg, err := w.Config(ctx)
+	cfg, err := w.Selection(ctx)
 	if err != nil {
 		return err
 	}

@@ -41,7 +41,7 @@ word, lists the principles and violations about it.`,
 func (o *explainOptions) run(ctx context.Context, args []string) error {
 	var s *workspace.Snapshot
 	name := strings.Join(args, " ")
-	text, err := explain.Lookup(workspace.Rules(), name, func() (_ *corpus.Corpus, err error) {
+	text, err := explain.Lookup(workspace.CheckRules(), name, func() (_ *corpus.Corpus, err error) {
 		s, err = o.loadModel(ctx)
 		if err != nil {
 			return nil, err

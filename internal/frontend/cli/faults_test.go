@@ -52,7 +52,7 @@ func findingsOf(t testing.TB, fsys fs.FS) []*diag.Diagnostic {
 		t.Fatal(err)
 	}
 	var out []*diag.Diagnostic
-	for _, d := range checktest.Run(c, workspace.Rules(), check.Options{}).Grouped().Diagnostics {
+	for _, d := range checktest.Run(c, workspace.CheckRules(), check.Options{}).Grouped().Diagnostics {
 		if d.Severity == diag.Error || (d.Severity == diag.Warning && d.Rule != "link/dangling") {
 			out = append(out, d)
 		}
@@ -161,7 +161,7 @@ func testSampleFindings(t *testing.T, root string, want sampleFindings) {
 	}
 	got := map[string][]string{}
 	errors, warnings := 0, 0
-	for _, d := range checktest.Run(c, checktest.WithOptIn(workspace.Rules()), check.Options{}).Diagnostics {
+	for _, d := range checktest.Run(c, checktest.WithOptIn(workspace.CheckRules()), check.Options{}).Diagnostics {
 		switch d.Severity {
 		case diag.Error:
 			errors++

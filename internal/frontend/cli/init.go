@@ -90,10 +90,10 @@ func (o *initOptions) createCorpus(ctx context.Context, dir string) error {
 		return o.printDiff(w.PrefixFrom(""), source.MergeChanges(append(files, rows...)...)...)
 	}
 	// The rows come last, so that an interrupted run leaves only drafts, which the next run recognizes.
-	if err := o.apply(w, files); err != nil {
+	if err := o.apply(ctx, w, files); err != nil {
 		return err
 	}
-	if _, err := w.Apply(rows); err != nil {
+	if _, err := w.Apply(ctx, rows); err != nil {
 		return err
 	}
 	if len(rows) > 0 {
@@ -129,7 +129,7 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 		return err
 	}
 	defer w.Close()
-	cfg, err := w.Config(ctx)
+	cfg, err := w.Selection(ctx)
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := o.createFile(top, job.File); err != nil || o.dryRun {
+	if err := o.createFile(ctx, top, job.File); err != nil || o.dryRun {
 		return err
 	}
 	o.note("the job checks the documents in %s", cmp.Or(folder, "the repository"))
@@ -165,7 +165,7 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 }
 
 // createFile writes a new file below dir.
-func (o *initOptions) createFile(dir string, file source.Change) error {
+func (o *initOptions) createFile(ctx context.Context, dir string, file source.Change) error {
 	w, err := o.openWorkspace(workspace.Options{Dir: dir})
 	if err != nil {
 		return err
@@ -182,5 +182,5 @@ func (o *initOptions) createFile(dir string, file source.Change) error {
 	if o.dryRun {
 		return o.printDiff(w.PrefixFrom(""), files...)
 	}
-	return o.apply(w, files)
+	return o.apply(ctx, w, files)
 }

@@ -40,7 +40,7 @@ func (o *rulesOptions) run(_ context.Context, _ []string) error {
 func (o *rulesOptions) listRules() error {
 	var b strings.Builder
 	width := 0
-	all := workspace.Rules()
+	all := workspace.CheckRules()
 	for _, r := range all {
 		width = max(width, len(r.Name))
 	}
@@ -69,7 +69,7 @@ func (o *rulesOptions) encodeRules() error {
 		Schema int    `json:"schema"`
 		Rules  []rule `json:"rules"`
 	}{Schema: 1, Rules: []rule{}}
-	for _, r := range workspace.Rules() {
+	for _, r := range workspace.CheckRules() {
 		out.Rules = append(out.Rules, rule{r.Name, r.Severity.String(), r.Summary, r.Page})
 	}
 	return o.printJSON(out)

@@ -111,7 +111,7 @@ func (a *app) addDocument(ctx context.Context, s *workspace.Snapshot, file sourc
 	if dryRun {
 		return a.printDiff(s.Workspace().PrefixFrom(""), changes...)
 	}
-	if err := a.applyListed(s, changes, note); err != nil {
+	if err := a.applyListed(ctx, s, changes, note); err != nil {
 		return err
 	}
 	a.note("to see what is left to write, run atelier check %s%s", file.Path, workspace.RootFlag(a.root))

@@ -48,13 +48,13 @@ func (o *generateOptions) run(ctx context.Context, _ []string) error {
 	if o.dryRun {
 		return o.printDiff(prefix, changes...)
 	}
-	return o.applyListed(s, changes, "")
+	return o.applyListed(ctx, s, changes, "")
 }
 
 // checkInputs fails if the source of the blocks has errors that aren't in the baseline.
 func (o *generateOptions) checkInputs(ctx context.Context, s *workspace.Snapshot) error {
 	blocks := map[string]check.Blocks{}
-	for _, rule := range workspace.Rules() {
+	for _, rule := range workspace.CheckRules() {
 		blocks[rule.Name] = rule.Blocks
 	}
 	isBlocking := func(d *diag.Diagnostic) bool { return o.generator.BlockedBy(s.Corpus(), d, blocks[d.Rule]) }

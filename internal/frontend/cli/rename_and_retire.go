@@ -139,7 +139,7 @@ func (o *refactorOptions) run(ctx context.Context, command string, args []string
 	if err := o.printPlaces("Removed text:", result.Removed); err != nil {
 		return err
 	}
-	if err := transaction.Commit(result.Changes); err != nil {
+	if err := transaction.Commit(ctx, result.Changes); err != nil {
 		return err
 	}
 	return o.report(ctx, w, command, result)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -11,8 +12,8 @@ import (
 )
 
 // apply writes changes, and names each file by its path from the current folder.
-func (a *app) apply(w *workspace.Workspace, changes []source.Change) error {
-	applied, err := w.Apply(changes)
+func (a *app) apply(ctx context.Context, w *workspace.Workspace, changes []source.Change) error {
+	applied, err := w.Apply(ctx, changes)
 	for _, c := range applied {
 		a.note("wrote %s", filepath.ToSlash(w.DisplayPath(c.Path)))
 	}
@@ -20,9 +21,11 @@ func (a *app) apply(w *workspace.Workspace, changes []source.Change) error {
 }
 
 // applyListed writes changes. If they are the result of [workspace.Snapshot.AddToManifest], it prints its note.
-func (a *app) applyListed(s *workspace.Snapshot, changes []source.Change, manifestNote string) error {
+func (a *app) applyListed(
+	ctx context.Context, s *workspace.Snapshot, changes []source.Change, manifestNote string,
+) error {
 	s.RecoverWrites()
-	applied, err := s.Workspace().Apply(changes)
+	applied, err := s.Workspace().Apply(ctx, changes)
 	for _, c := range applied {
 		if c.Path != s.Corpus().Config.Manifest || manifestNote == "" {
 			a.note("wrote %s", c.Path)

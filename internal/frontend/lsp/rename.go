@@ -103,7 +103,7 @@ func (s *server) refactor(
 	if err := s.addFileOperations(r, edit, changes, result.Moves); err != nil {
 		return nil, err
 	}
-	if message := r.workspace.DescribeRemovedText(result.Changes); message != "" {
+	if message := r.workspace.DescribeRemovedText(ctx, result.Changes); message != "" {
 		s.warn(ctx, message)
 	}
 	if len(result.Skipped) > 0 {

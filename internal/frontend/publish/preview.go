@@ -8,6 +8,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/git"
+	"atelier/internal/corpus/filetree"
 	"atelier/internal/workspace"
 	"atelier/site"
 	"atelier/site/highlight"
@@ -19,8 +20,8 @@ type Preview struct {
 	workspace  *workspace.Workspace
 	notef      func(format string, args ...any)
 	scopeNotes sync.Once
-	config     atomic.Pointer[config.Config] // of the last successful load
-	changes    chan struct{}                 // requests a load
+	config     atomic.Pointer[filetree.Selection] // of the last successful load
+	changes    chan struct{}                      // requests a load
 	// highlighter keeps colored code from one load to the next.
 	highlighter highlight.Highlighter
 
@@ -32,7 +33,7 @@ type Preview struct {
 // NewPreview returns a preview that passes messages for the user to notef.
 func NewPreview(w *workspace.Workspace, notef func(format string, args ...any)) *Preview {
 	p := &Preview{workspace: w, notef: notef, changes: make(chan struct{}, 1)}
-	p.config.Store(config.Default())
+	p.config.Store(&filetree.Selection{Config: config.Default()})
 	p.history.Store(&history{})
 	return p
 }
@@ -58,7 +59,7 @@ func (p *Preview) Load(ctx context.Context) (preview.Site, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.config.Store(s.Corpus().Config)
+	p.config.Store(s.Corpus().Selection())
 	p.scopeNotes.Do(func() {
 		for _, note := range s.ScopeNotes() {
 			p.notef("%s", note)
