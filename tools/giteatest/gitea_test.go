@@ -55,6 +55,7 @@ func TestGitea(t *testing.T) {
 		{"the recipe posts the checklist", tr.comment},
 		{"a private release needs its token", tr.private},
 		{"a wrong checksum fails the job", tr.wrongChecksum},
+		{"an atelier from a clone writes a job that builds it", tr.fromClone},
 	} {
 		if !t.Run(step.name, step.run) {
 			return
@@ -321,4 +322,46 @@ func (tr *trial) wrongChecksum(t *testing.T) {
 		t.Fatalf("the job accepts the archive:\n%s", log)
 	}
 	wantText(t, log, tr.archive+": FAILED")
+}
+
+// fromClone runs the job that needs no release, with a public and a private copy of atelier.
+func (tr *trial) fromClone(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "atelier")
+	tr.run(t, tr.checkout(t, "atelier", "main"), "env", "CGO_ENABLED=0", "go", "build", "-buildvcs=true", "-trimpath", "-o", program, "./cmd/atelier")
+	dir := t.TempDir()
+	const older = "# Locks\n\n### P1. One Gate\n\nClose one gate first.\n"
+	write(t, dir+"/domains/locks/first-principles.md", older)
+	write(t, dir+"/domains/piers/first-principles.md", "# Piers\n\n### P1. Two Ropes\n\nTie each boat twice.\n")
+	const phase = "\n## v0.%d\n\n| Phase | Name | Status | Key Deliverables |\n|-|-|-|-|\n| 1 | A | complete | domains/%s/ |\n"
+	write(t, dir+"/ROADMAP.md", fmt.Sprintf("# Roadmap\n"+phase+phase, 1, "locks", 2, "piers"))
+	write(t, dir+"/go.work", "a pull request can add this file")
+	tr.create(t, dir, "harbor")
+	tr.run(t, dir, program, "init", "--ci", "gitea")
+	tr.push(t, dir)
+	for branch, sentence := range map[string]string{"correct": "Then wait.", "back-link": "See `domains/piers/`."} {
+		tr.git(t, dir, "switch", "--quiet", "--create", branch, "main")
+		write(t, dir+"/domains/locks/first-principles.md", older+sentence+"\n")
+		tr.push(t, dir)
+	}
+	j := job{workflow: read(t, dir+"/.gitea/workflows/atelier.yml"), repository: "harbor", base: "main"}
+	j.workflow = strings.Replace(j.workflow, `""`, tr.url+"/"+user+"/atelier.git", 1)
+	for _, test := range []struct {
+		private             bool
+		token, branch, want string
+	}{
+		{false, "", "correct", "no findings"},
+		{false, "", "back-link", "link/back-link"},
+		{true, "", "correct", "needs ATELIER_TOKEN"},
+		{true, tr.token, "correct", "no findings"},
+		{true, tr.token, "back-link", "link/back-link"},
+	} {
+		tr.api(t, "PATCH", "/repos/"+user+"/atelier", object{"private": test.private}, nil)
+		j.ref = test.branch
+		j.expressions = map[string]string{"secrets.ATELIER_TOKEN": test.token}
+		log, err := tr.runJob(t, j)
+		if (err == nil) != (test.want == "no findings") || strings.Contains(log, tr.token) {
+			t.Fatalf("%s, private: %v: %v:\n%s", test.branch, test.private, err, log)
+		}
+		wantText(t, log, test.want)
+	}
 }

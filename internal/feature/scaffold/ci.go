@@ -1,11 +1,14 @@
 package scaffold
 
 import (
+	"bytes"
 	"fmt"
 	"io/fs"
 	"regexp"
+	"slices"
 	"strings"
 
+	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 )
 
@@ -17,14 +20,12 @@ const (
 	giteaWorkflows  = ".gitea/workflows"
 	workflowName    = "/atelier.yml"
 	gitlabJob       = ".gitlab/atelier.yml"
-
-	// releaseForm shows the URL of the folder with the files of a release.
-	releaseForm = "https://HOST/OWNER/atelier/releases/download/TAG"
 )
 
 // These patterns match texts that mean the same in a shell, in YAML, and in a workflow.
 var (
 	safeFolderName = regexp.MustCompile(`^[\pL\pN ._/-]*$`)
+	fullHash       = regexp.MustCompile(`^[0-9a-f]{40}$`)
 	safeReleaseURL = regexp.MustCompile(`^https?://[\w.:/%+~\[\]-]+$`)
 )
 
@@ -34,8 +35,10 @@ type CIOptions struct {
 	Host string
 	// Folder is the path of the corpus from the top of the repository.
 	Folder string
-	// Release is the URL of the folder with the files of a release of atelier, or "" if the user must fill it in.
+	// Release is the URL of the folder with the files of a release of atelier. If it is "", the job builds atelier.
 	Release string
+	// Commit is the full hash of the commit to build, or "" if the user must fill it in.
+	Commit string
 }
 
 // A CIJob is a file that checks a corpus in CI.
@@ -53,18 +56,24 @@ func CI(repository fs.FS, o CIOptions) (CIJob, error) {
 			"rename the folder", o.Folder)
 	}
 	job := placeJob(repository, o.Host)
-	release := `"` + o.Release + `"`
+	method := "download"
+	commit := `"` + o.Commit + `"`
 	if !safeReleaseURL.MatchString(o.Release) {
-		release = `"" # fill in: ` + releaseForm
-		job.Warnings = append(job.Warnings, "this atelier isn't from a release, so set ATELIER_RELEASE in the file to "+
-			releaseForm+"; to make a release, see docs/install.md in atelier's repository")
+		method = "build"
+		job.Warnings = append(job.Warnings,
+			"the job builds atelier, so set ATELIER_REPOSITORY in the file to the URL of your copy of atelier")
+		if !fullHash.MatchString(o.Commit) {
+			commit = `"" # fill in: the output of git rev-parse HEAD in that copy`
+			job.Warnings = append(job.Warnings, "also set ATELIER_COMMIT to the full hash of a commit there, "+
+				"because this atelier was built with uncommitted changes, or doesn't know its commit")
+		}
 	}
 	template := "github.yml"
 	if o.Host == "gitlab" {
 		template = "gitlab.yml"
 	}
-	text := insertLines(ciTemplate(template), "__INSTALL__", ciTemplate("install.sh"))
-	text = strings.Replace(text, "__RELEASE__", release, 1)
+	values := strings.NewReplacer("__METHOD__", method, "__RELEASE__", `"`+o.Release+`"`, "__COMMIT__", commit)
+	text := ciTemplate(template, "", values)
 	if o.Folder != "" {
 		command := fmt.Sprintf("atelier check -C '%s'", strings.TrimSuffix(o.Folder, "/"))
 		text = strings.Replace(text, "atelier check", command, 1)
@@ -107,26 +116,29 @@ func hasFiles(repository fs.FS, folder string) bool {
 	return len(entries) > 0
 }
 
-func ciTemplate(name string) string {
+// ciTemplate returns an indented file of templates/ci, with values for its placeholders. It replaces each line
+// "# include NAME" with that file.
+func ciTemplate(name, indent string, values *strings.Replacer) string {
 	content, err := templateFiles.ReadFile("templates/ci/" + name)
 	if err != nil {
 		panic(err) // the file is embedded
 	}
-	return string(content)
-}
-
-// insertLines replaces a placeholder with lines, and indents them all like the placeholder.
-func insertLines(text, placeholder, lines string) string {
-	before, after, _ := strings.Cut(text, placeholder)
-	lineStart := before[strings.LastIndexByte(before, '\n'):]
-	return before + strings.ReplaceAll(strings.TrimSpace(lines), "\n", lineStart) + after
-}
-
-// HasCI reports whether a repository has a file that [CI] drafts.
-func HasCI(repository fs.FS) bool {
-	exists := func(name string) bool {
-		_, err := fs.Lstat(repository, name)
-		return err == nil
+	text := ""
+	for line := range strings.Lines(values.Replace(string(content))) {
+		if spaces, included, ok := strings.Cut(line, "# include "); ok {
+			text += ciTemplate(strings.TrimSpace(included), indent+spaces, values)
+		} else {
+			text += indent + line
+		}
 	}
-	return exists(githubWorkflows+workflowName) || exists(giteaWorkflows+workflowName) || exists(gitlabJob)
+	return text
+}
+
+// HasCI reports whether a workflow of a repository runs the check.
+func HasCI(repository fs.FS) bool {
+	workflows, _ := fs.Glob(repository, ".git?*/workflows/*") // .github and .gitea; the pattern is valid
+	return slices.ContainsFunc(append(workflows, gitlabJob), func(name string) bool {
+		content, _ := safefs.ReadFile(repository, name, safefs.MaxFileSize) // an unreadable file runs nothing
+		return bytes.Contains(content, []byte("atelier check"))
+	})
 }

@@ -39,7 +39,7 @@ func TestCIPinsOnlyASafeRelease(t *testing.T) {
 		for _, host := range scaffold.CIHosts {
 			job := draftJob(t, host, release)
 			text := string(job.File.New)
-			want := `ATELIER_RELEASE: "" # fill in`
+			want := `ATELIER_COMMIT: "" # fill in`
 			if isPinned {
 				want = `ATELIER_RELEASE: "` + release + "\"\n"
 			}
@@ -84,7 +84,7 @@ func (r fakeRelease) install(env ...string) (string, error) {
 	var jobs map[string]struct {
 		Script []string `yaml:"before_script"`
 	}
-	if err := yaml.Unmarshal(draftJob(r.t, "gitlab", "").File.New, &jobs); err != nil {
+	if err := yaml.Unmarshal(draftJob(r.t, "gitlab", "https://example.org/v1").File.New, &jobs); err != nil {
 		r.t.Fatal(err)
 	}
 	shell := exec.Command("sh", "-ec", jobs[".atelier"].Script[0]+"atelier")

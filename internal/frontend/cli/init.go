@@ -34,7 +34,7 @@ of the files exists, init stops and writes nothing. Unless you have settings, it
 also writes an atelier.yaml that requires the optional parts of the format.
 
 With --ci, init writes only a file that runs "atelier check" in CI. That job
-downloads this release of atelier.`,
+builds the commit that this atelier was built from, or downloads its release.`,
 		Example: `  atelier init                 # in the current folder
   atelier init docs/principles
   atelier init --ci github     # check each pull request`,
@@ -143,7 +143,8 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 	if top == "" {
 		return fmt.Errorf("%s isn't in a git repository: run git init first", w.Dir())
 	}
-	job, err := scaffold.CI(os.DirFS(top), scaffold.CIOptions{Host: o.ci, Folder: folder, Release: release})
+	options := scaffold.CIOptions{Host: o.ci, Folder: folder, Release: release, Commit: builtCommit()}
+	job, err := scaffold.CI(os.DirFS(top), options)
 	if err != nil {
 		return err
 	}

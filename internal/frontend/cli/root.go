@@ -4,6 +4,7 @@ import (
 	"context"
 	"path"
 	"runtime/debug"
+	"slices"
 
 	"github.com/spf13/cobra"
 )
@@ -92,6 +93,20 @@ func version() string {
 		return "devel"
 	}
 	return info.Main.Version
+}
+
+// builtCommit returns the commit that this binary was built from. It is "" if the checkout had uncommitted changes, or
+// if Go didn't record it, as with "go run".
+func builtCommit() string {
+	info, ok := debug.ReadBuildInfo()
+	if ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "vcs.modified", Value: "false"}) {
+		for _, setting := range info.Settings {
+			if setting.Key == "vcs.revision" {
+				return setting.Value
+			}
+		}
+	}
+	return ""
 }
 
 func newVersion(a *app) *cobra.Command {

@@ -12,13 +12,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:
-      - name: Download atelier
-        env:
-          ATELIER_RELEASE: __RELEASE__
-          ATELIER_TOKEN: ${{ secrets.ATELIER_TOKEN }} # only for a private release
-        run: |
-          __INSTALL__
-          echo "$bin" >> "$GITHUB_PATH"
+# include github-__METHOD__.yml
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           fetch-depth: 0 # for --since

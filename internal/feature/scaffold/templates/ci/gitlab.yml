@@ -1,19 +1,4 @@
-# Downloads atelier. A job that runs atelier extends this one.
-.atelier:
-  image: buildpack-deps:bookworm-scm # has git and curl
-  inherit:
-    default: [tags]
-  environment: # for a private release, limit the variable ATELIER_TOKEN to this environment
-    name: atelier
-    action: prepare
-  variables:
-    ATELIER_RELEASE: __RELEASE__
-    GIT_DEPTH: 0 # for --since
-  before_script:
-    - |
-      __INSTALL__
-      unset ATELIER_TOKEN
-      export PATH="$bin:$PATH"
+# include gitlab-__METHOD__.yml
 
 # Finds mistakes in the documents, and shows them in the merge request.
 atelier:
