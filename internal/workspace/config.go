@@ -79,10 +79,17 @@ func (w *Workspace) parseConfig(base *config.Config, file inputFile) (*config.Co
 }
 
 // validateConfig returns an error if a setting names something that the corpus doesn't have.
-func validateConfig(c *corpus.Corpus) error {
+func (w *Workspace) validateConfig(c *corpus.Corpus) error {
 	cfg := c.Config
-	if err := cfg.ValidateGlobs(slices.Concat(c.Paths(), c.Checkout.Files)); err != nil {
-		return err
+	if files := slices.Concat(c.Paths(), c.Checkout.Files); cfg.ValidateGlobs(files, nil) != nil {
+		// Other clones lack a private note that git ignores. But if git ignores the whole root, that excuses no typo.
+		ignored := repositoryFS{workspace: w}.WouldIgnore(append([]string{"."}, cfg.Exclude...))
+		if ignored["."] {
+			ignored = nil
+		}
+		if err := cfg.ValidateGlobs(files, ignored); err != nil {
+			return err
+		}
 	}
 	if err := cfg.ValidateUncheckedLinks(c.UncheckedLinks()); err != nil {
 		return err

@@ -92,7 +92,7 @@ func (w *Workspace) load(ctx context.Context, files *overlayFS, configFile, base
 	if err != nil {
 		return nil, err
 	}
-	if err := validateConfig(c); err != nil {
+	if err := w.validateConfig(c); err != nil {
 		return nil, err
 	}
 	return &Snapshot{workspace: w, files: files, configFile: configFile, baselineFile: baselineFile, corpus: c}, nil

@@ -251,15 +251,15 @@ func (c *Config) Ignored(rule, path string) bool {
 const maxSuggestions = 10
 
 // ValidateGlobs returns one error for all configured globs that match none of the paths, or nil. Such a glob is
-// usually a typo that hides documents.
-func (c *Config) ValidateGlobs(paths []string) error {
+// usually a typo that hides documents. The globs in optional may match nothing.
+func (c *Config) ValidateGlobs(paths []string, optional map[string]bool) error {
 	var problems []error
 	for _, g := range c.globs {
 		alive := slices.ContainsFunc(paths, func(path string) bool {
 			ok, _ := doublestar.Match(g.text, path)
 			return ok
 		})
-		if !alive {
+		if !alive && !optional[g.text] {
 			problem := g.problem
 			if len(problems) < maxSuggestions {
 				problem.Message += c.didYouMean(g.text, suggestGlobs(g.text, paths))

@@ -34,7 +34,7 @@ func TestParse(t *testing.T) {
 	if !c.Ignored("link/dangling", "a/b/c.md") || c.Ignored("link/dangling", "b.md") || c.Ignored("trace/order", "a/b.md") {
 		t.Error("ignores are wrong")
 	}
-	if err := c.ValidateGlobs([]string{"docs/a.md"}); err == nil || !strings.Contains(err.Error(), `"a/**"`) || strings.Contains(err.Error(), "docs/") {
+	if err := c.ValidateGlobs([]string{"docs/a.md"}, nil); err == nil || !strings.Contains(err.Error(), `"a/**"`) || strings.Contains(err.Error(), "docs/") {
 		t.Errorf("dead globs: %v", err)
 	}
 	if len(Default().Severity) != 0 {
@@ -66,7 +66,7 @@ func TestCodePaths(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := c.ValidateGlobs(nil); err != nil {
+	if err := c.ValidateGlobs(nil, nil); err != nil {
 		t.Errorf("a glob of code is called dead: %v", err)
 	}
 	err = c.ValidateDomains(func(name string) string {

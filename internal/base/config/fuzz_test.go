@@ -26,6 +26,6 @@ func FuzzParse(f *testing.F) {
 		c.Values()
 		Match(c.Exclude, "docs/a.md")
 		c.Ignored("link/dangling", "docs/a.md")
-		_ = c.ValidateGlobs([]string{"docs/a.md"})
+		_ = c.ValidateGlobs([]string{"docs/a.md"}, nil)
 	})
 }

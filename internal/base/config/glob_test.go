@@ -79,7 +79,7 @@ func TestNearestGlob(t *testing.T) {
 		if (want != "" && !strings.Contains(strings.Join(suggested, " "), want)) || (want == "" && len(suggested) > 0) {
 			t.Errorf("for %s %q are suggested, want %s", glob, suggested, want)
 		}
-		if err := c.ValidateGlobs(paths); err == nil || strings.Count(err.Error(), fmt.Sprintf("%q", glob)) != 1 {
+		if err := c.ValidateGlobs(paths, nil); err == nil || strings.Count(err.Error(), fmt.Sprintf("%q", glob)) != 1 {
 			t.Errorf("%s: got %v", glob, err)
 		}
 	}

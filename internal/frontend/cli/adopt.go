@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -10,6 +11,7 @@ import (
 	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
 	"atelier/internal/check/report"
+	"atelier/internal/feature/scaffold"
 	"atelier/internal/workspace"
 )
 
@@ -23,8 +25,8 @@ func newAdopt(a *app) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "adopt",
 		Short: "Set up atelier for documents that you already have",
-		Long: `Reads your Markdown files, writes a minimal atelier.yaml, and records the
-current errors and warnings in a baseline. After that, "atelier check" fails
+		Long: `Reads your Markdown files, writes an atelier.yaml if you need one, and records
+the current errors and warnings in a baseline. After that, "atelier check" fails
 only for new mistakes.
 
 This command also adds _site to .gitignore. It never changes a document.`,
@@ -80,22 +82,26 @@ func (o *adoptOptions) run(ctx context.Context, _ []string) error {
 	if baseline.Findings > 0 {
 		o.note("the baseline accepts %s", plaintext.Count(baseline.Findings, "finding"))
 	}
-	o.firstSteps(len(found.Diagnostics) > 0, after.Corpus().HasDomains())
+	o.firstSteps(after, len(found.Diagnostics) > 0)
 	o.noteUnchecked(baseline)
 	return nil
 }
 
 // firstSteps tells the user what to do after adopting atelier.
-func (o *adoptOptions) firstSteps(hasFindings, hasRules bool) {
+func (o *adoptOptions) firstSteps(s *workspace.Snapshot, hasFindings bool) {
 	step := func(what, command string) {
 		o.note("  %s:\n    atelier %s%s", what, command, workspace.RootFlag(o.root))
 	}
 	o.note("\nFrom now on, atelier check fails only for new mistakes. Next steps:")
-	step("Commit the new files, and add the check to CI (github, gitea, or gitlab)", "init --ci github")
+	if top, _ := workspace.RepositoryOf(s.Workspace().Dir()); top != "" && scaffold.HasCI(os.DirFS(top)) {
+		o.note("  Commit the new files, and require the CI job that runs atelier check.")
+	} else {
+		step("Commit the new files, and add the check to CI (github, gitea, or gitlab)", "init --ci github")
+	}
 	if hasFindings {
 		step("List the old findings, and fix the errors first", "check --no-baseline")
 	}
-	if hasRules {
+	if s.Corpus().HasDomains() {
 		step("Read your rules as a review checklist", "review export")
 	}
 }
