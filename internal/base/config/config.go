@@ -49,7 +49,7 @@ type Config struct {
 	NotCitations []string
 	// MaxMegabytes limits the total size of the documents, in millions of bytes.
 	MaxMegabytes int
-	// UncheckedLinks are prefixes of link destinations that exist only on the published site, such as "../153".
+	// UncheckedLinks are prefixes of the link destinations to skip, such as "../153".
 	UncheckedLinks []string
 	// CodePaths map source code to the domains that apply to it.
 	CodePaths []CodePath

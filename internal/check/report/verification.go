@@ -404,5 +404,5 @@ func SkippedSyntax(c *corpus.Corpus) string {
 	if len(files) == 0 {
 		return ""
 	}
-	return "atelier skips " + someOf(files) + ", and links in the syntax of other site generators"
+	return "atelier skips " + someOf(files) + ", and doesn't know the link syntax of other site generators"
 }

@@ -7,7 +7,7 @@ import (
 	"atelier/internal/base/source"
 )
 
-// A Checkout has the facts about a corpus root that come from git and from the disk, and not from the settings. The zero
+// A Checkout has the facts about a corpus root that come from git and the disk, and not from the settings. The zero
 // value is a complete checkout at the top of a repository that ignores nothing. Paths start at the root.
 type Checkout struct {
 	// Folder is the path of the root in its repository, such as "docs/", or "".
