@@ -34,6 +34,7 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 		d.Say("“%s” (%s) links to the newer document “%s” (%s)", x.From.Path, older.Text, to, newer.Text)
 		seeDate(d, "this document", older)
 		seeDate(d, "the newer document", newer)
+		seeLostSince(c, d, x)
 		helpAcknowledge(c, d, "link from the newer document instead. To correct a date, "+howToDate(c, older, newer), x)
 	}
 	if x.Path != to && x.Status != corpus.External {
@@ -72,6 +73,26 @@ func seeDate(d *diag.Diagnostic, document string, date corpus.Date) {
 		d.See(date.File, date.Span, "no phase names this domain, so atelier assumes "+date.Text)
 	default:
 		d.See(date.File, date.Span, "the row that dates "+document)
+	}
+}
+
+// seeLostSince adds the first place at which an end of some links should have a Since, but doesn't. That mistake can
+// cause a wrong date, so its own error withholds the finding, unless a baseline accepts that error.
+func seeLostSince(c *corpus.Corpus, found *diag.Diagnostic, links ...corpus.Crossing) {
+	for _, x := range links {
+		for _, d := range []*corpus.Document{x.From, x.Owner} {
+			if d == nil || d.Domain == nil {
+				continue
+			}
+			switch row := cmp.Or(d.Row, d.Domain.First.Row); {
+			case row != nil && hasInvalidSince(c, row):
+				found.See(c.Manifest.Document.File, CellSpan(row.SinceCell), "this cell has no valid date")
+				return
+			case row.Dated() && isUnlisted(c, d):
+				found.See(d.File, TitleSpan(d), "the manifest doesn't list this document, so it has no “Since”")
+				return
+			}
+		}
 	}
 }
 
@@ -124,6 +145,7 @@ func mutualLinks(p *check.Pass) {
 			message := fmt.Sprintf("%s, here to “%s”", found.Message, x.OwnerPath)
 			found.Covers(x.From.File, x.Span, x.OwnerPath, message)
 		}
+		seeLostSince(c, found, slices.Concat(there, back)...)
 		dating := howToDate(c, c.DateOf(there[0].From.Path), c.DateOf(there[0].OwnerPath))
 		helpAcknowledge(c, found, "remove the links in one direction. To say which domain is newer, "+dating, there...)
 		p.Report(found)

@@ -104,6 +104,14 @@ func manifestMissing(p *check.Pass) {
 	}
 }
 
+// hasInvalidSince reports whether a row's Since cell has no milestone. The cell may be empty if the roadmap has a date.
+func hasInvalidSince(c *corpus.Corpus, row *corpus.ManifestRow) bool {
+	if row.SinceCell == nil || row.Dated() {
+		return false
+	}
+	return plaintext.OneLine(row.SinceText) != "" || c.DateOf(row.Path).Source != corpus.FromRoadmap
+}
+
 // manifestSinceCells reports the cells in the manifest's Since columns that don't have a milestone.
 func manifestSinceCells(p *check.Pass, d *corpus.Document) {
 	m := p.Corpus.Manifest
@@ -111,13 +119,10 @@ func manifestSinceCells(p *check.Pass, d *corpus.Document) {
 		return
 	}
 	for _, row := range m.Names {
-		if !row.IsSubject || row.SinceCell == nil || row.Dated() || !(row.Exists || row.Planned) {
+		if !row.IsSubject || !(row.Exists || row.Planned) || !hasInvalidSince(p.Corpus, row) {
 			continue
 		}
 		text := plaintext.OneLine(row.SinceText)
-		if text == "" && p.Corpus.DateOf(row.Path).Source == corpus.FromRoadmap {
-			continue
-		}
 		found := diag.At(d.File, CellSpan(row.SinceCell), cmp.Or(text, row.NameText())).
 			Say("%s isn't a valid milestone and phase", InQuotes(text)).
 			Help("use a milestone and a phase, such as “v0.4 P2”, or “–” if there is no phase")
