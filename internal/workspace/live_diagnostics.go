@@ -26,7 +26,7 @@ import (
 type Monitor struct {
 	workspace *Workspace
 	wake      chan struct{}
-	config    atomic.Pointer[filetree.Selection] // for the watcher
+	selection atomic.Pointer[filetree.Selection] // for the watcher
 	// validConfig is the last configuration that worked, or nil.
 	validConfig atomic.Pointer[inputFile]
 
@@ -65,7 +65,7 @@ func newGeneration() *generation {
 // NewMonitor returns a monitor, which checks nothing until you call [Monitor.Run].
 func NewMonitor(w *Workspace) *Monitor {
 	m := &Monitor{workspace: w, wake: make(chan struct{}, 1), current: newGeneration(), cancel: func() {}}
-	m.config.Store(&filetree.Selection{Config: config.Default()})
+	m.selection.Store(&filetree.Selection{Config: config.Default()})
 	return m
 }
 
@@ -135,7 +135,7 @@ func (m *Monitor) ensureLoaded(ctx context.Context, g *generation) {
 		g.snapshot, g.err = m.workspace.Snapshot(ctx)
 		if g.err == nil {
 			m.validConfig.Store(new(g.snapshot.configFile))
-			m.config.Store(g.snapshot.corpus.Selection())
+			m.selection.Store(g.snapshot.corpus.Selection())
 			return
 		}
 		if valid := m.validConfig.Load(); valid != nil {
@@ -164,10 +164,10 @@ func (m *Monitor) snapshotWith(ctx context.Context, configFile inputFile) *Snaps
 func (m *Monitor) Run(ctx context.Context, publish func(context.Context, Report)) {
 	var watching sync.WaitGroup
 	defer watching.Wait()
-	if cfg, err := m.workspace.Selection(ctx); err == nil {
-		m.config.Store(cfg)
+	if sel, err := m.workspace.Selection(ctx); err == nil {
+		m.selection.Store(sel)
 	}
-	watching.Go(func() { m.workspace.Watch(ctx, m.config.Load, m.Refresh, m.workspace.options.Warnf) })
+	watching.Go(func() { m.workspace.Watch(ctx, m.selection.Load, m.Refresh, m.workspace.options.Warnf) })
 	var last estimator
 	for {
 		select {

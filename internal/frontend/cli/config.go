@@ -38,11 +38,11 @@ func (o *configOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	defer w.Close()
-	cfg, err := w.Selection(ctx)
+	sel, err := w.Selection(ctx)
 	if err != nil {
 		return err
 	}
-	values := cfg.Values()
+	values := sel.Values()
 	width := 0
 	if o.format == "json" {
 		return o.printJSON(settingsJSON(values))

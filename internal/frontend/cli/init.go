@@ -129,13 +129,13 @@ func (o *initOptions) createCI(ctx context.Context, dir string) error {
 		return err
 	}
 	defer w.Close()
-	cfg, err := w.Selection(ctx)
+	sel, err := w.Selection(ctx)
 	if err != nil {
 		return err
 	}
 	checked := w.Dir()
-	skipped := cfg.Corpora
-	if dir == "" && cfg.File == "" && len(skipped) == 1 { // the only folder that is set up for atelier
+	skipped := sel.Corpora
+	if dir == "" && sel.File == "" && len(skipped) == 1 { // the only folder that is set up for atelier
 		checked = filepath.Join(checked, skipped[0])
 		skipped = nil
 	}

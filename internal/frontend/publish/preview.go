@@ -20,7 +20,7 @@ type Preview struct {
 	workspace  *workspace.Workspace
 	notef      func(format string, args ...any)
 	scopeNotes sync.Once
-	config     atomic.Pointer[filetree.Selection] // of the last successful load
+	selection  atomic.Pointer[filetree.Selection] // of the last successful load
 	changes    chan struct{}                      // requests a load
 	// highlighter keeps colored code from one load to the next.
 	highlighter highlight.Highlighter
@@ -33,7 +33,7 @@ type Preview struct {
 // NewPreview returns a preview that passes messages for the user to notef.
 func NewPreview(w *workspace.Workspace, notef func(format string, args ...any)) *Preview {
 	p := &Preview{workspace: w, notef: notef, changes: make(chan struct{}, 1)}
-	p.config.Store(&filetree.Selection{Config: config.Default()})
+	p.selection.Store(&filetree.Selection{Config: config.Default()})
 	p.history.Store(&history{})
 	return p
 }
@@ -42,7 +42,7 @@ func NewPreview(w *workspace.Workspace, notef func(format string, args ...any)) 
 func (p *Preview) Run(ctx context.Context, server *preview.Server) {
 	var running sync.WaitGroup
 	running.Go(func() { server.Run(ctx, p.changes) })
-	running.Go(func() { p.workspace.Watch(ctx, p.config.Load, p.changed, p.notef) })
+	running.Go(func() { p.workspace.Watch(ctx, p.selection.Load, p.changed, p.notef) })
 	running.Go(func() { p.refreshHistory(ctx) })
 	running.Wait()
 }
@@ -59,7 +59,7 @@ func (p *Preview) Load(ctx context.Context) (preview.Site, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.config.Store(s.Corpus().Selection())
+	p.selection.Store(s.Corpus().Selection())
 	p.scopeNotes.Do(func() {
 		for _, note := range s.ScopeNotes() {
 			p.notef("%s", note)
