@@ -128,9 +128,10 @@ func GuideLanguages(c *corpus.Corpus) []*corpus.Domain {
 		if c.CollectionOf(guide) != languagesFolder {
 			continue
 		}
-		name := c.GuideName(guide)
+		first := baseGuide(c, guide)
+		name := c.GuideName(first)
 		if byName[name] == nil {
-			byName[name] = &corpus.Domain{Name: name, Short: name, First: guide}
+			byName[name] = &corpus.Domain{Name: name, Short: name, First: first}
 			out = append(out, byName[name])
 		}
 		d := byName[name]
@@ -143,6 +144,18 @@ func GuideLanguages(c *corpus.Corpus) []*corpus.Domain {
 		}
 	}
 	return out
+}
+
+// baseGuide returns the guide of a language that another one derives from, such as languages/go.md for
+// languages/go-testing.md. If there is none, it returns that other guide.
+func baseGuide(c *corpus.Corpus, guide *corpus.Document) *corpus.Document {
+	if guide.Header != nil && guide.Header.Base != nil {
+		base := c.Document(corpus.DocumentPath(guide.Header.Base.Path))
+		if base != nil && base.Kind == corpus.KindGuide && c.CollectionOf(base) == languagesFolder {
+			return base
+		}
+	}
+	return guide
 }
 
 // collection returns either the languages or the other domains.

@@ -133,6 +133,7 @@ func TestLanguageWithOnlyGuides(t *testing.T) {
 	files := whole()
 	files["languages/go.md"] = "# Go\n\nIt has a domain, and applies alpha P1.\n"
 	files["languages/nim/errors.md"] = "# Errors\n\nApply alpha P1.\n\n| Violation | Principle |\n|---|---|\n| Discard | alpha P1 |\n"
+	files["languages/async-nim.md"] = "# Async\n\n> Derives from `languages/nim/tasks.md`.\n"
 	files["languages/nim/tasks.md"] = "# Tasks\n\nApply alpha P1 and alpha P2.\n"
 	if got := render(t, files, Languages); !strings.HasSuffix(got, "---|\n| go | 2 | 2 | 1 | 0 | C3 |\n| nim | 0 | – | – | – | – |\n\n") {
 		t.Errorf("want one row per language, without counts of citations: %s", got)
