@@ -97,7 +97,13 @@ func (v *verifier) findFailures() {
 		if d.Severity != diag.Error {
 			continue
 		}
-		for _, place := range append([]diag.Place{{File: d.File, Span: d.Span}}, d.Places...) {
+		places := append([]diag.Place{{File: d.File, Span: d.Span}}, d.Places...)
+		if d.Rule == "trace/duplicate-row" { // the trace is the first row, but either one may be wrong
+			for _, first := range d.Related {
+				places = append(places, diag.Place{File: first.File, Span: first.Span})
+			}
+		}
+		for _, place := range places {
 			for _, key := range []failure{{place.File, d.Rule}, {place.File, anyRule}} {
 				v.failed[key] = append(v.failed[key], place.Span.Start)
 			}
