@@ -38,12 +38,17 @@ var (
 )
 
 // deliverables returns the paths in a cell, up to a limit. A path is a link, the manifest, or a word with a
-// slash or in a code span that ends like a path. domains/a/{b, c}.md stands for two paths.
+// slash or in a code span: see [Corpus.deliverablePath]. domains/a/{b, c}.md stands for two paths.
 func (c *Corpus) deliverables(roadmap *Document, cell *parse.Block, most int) []*Deliverable {
 	var out []*Deliverable
 	add := func(d *Deliverable) {
-		d.Path = path.Clean(d.Path)
-		if len(out) == most || len(d.Path) > maxDeliverableLength || !fs.ValidPath(d.Path) {
+		if len(out) == most || len(d.Path) > maxDeliverableLength {
+			return
+		}
+		if !d.Linked {
+			d.Path = c.deliverablePath(d.Path)
+		}
+		if !fs.ValidPath(d.Path) {
 			return
 		}
 		d.Exists, _, d.ActualPath = c.Find(d.Path)
@@ -56,8 +61,7 @@ func (c *Corpus) deliverables(roadmap *Document, cell *parse.Block, most int) []
 		_, linked := cell.Prose.InLink(at[0])
 		isManifest := word == c.Config.Manifest
 		looksLikePath := (code || isManifest || strings.Contains(word, "/")) && !strings.Contains(word, "//")
-		isPattern := strings.ContainsAny(word, "*<")
-		if linked || isPattern || !looksLikePath || strings.Count(word, "{") > 1 || !pathEnd.MatchString(word) {
+		if linked || !looksLikePath || strings.Count(word, "{") > 1 {
 			continue
 		}
 		before, list, _ := strings.Cut(word, "{")
@@ -80,8 +84,25 @@ func (c *Corpus) deliverables(roadmap *Document, cell *parse.Block, most int) []
 			continue
 		}
 		if ref := roadmap.LinkReference(in.Link); ref != nil && ref.Path != "" {
-			add(&Deliverable{Path: ref.Path, Span: in.Link.Span, Linked: true})
+			add(&Deliverable{Path: path.Clean(ref.Path), Span: in.Link.Span, Linked: true})
 		}
 	}
 	return out
+}
+
+// deliverablePath returns the file or folder that a word names, or "". Most words with a slash are prose, such as
+// "pub/sub". So a word must end like a path, or name something that exists in a domain, as domains/a/b and
+// domains/a/*.md do.
+func (c *Corpus) deliverablePath(word string) string {
+	if pathEnd.MatchString(word) && !strings.ContainsAny(word, "*<") {
+		return path.Clean(word)
+	}
+	name, _, _ := strings.Cut(word, "/*")
+	if c.Document(name+".md") != nil {
+		name += ".md"
+	}
+	if exists, _, _ := c.Find(name); exists && c.domainFolderAround(name) != "" {
+		return name
+	}
+	return ""
 }

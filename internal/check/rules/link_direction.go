@@ -35,7 +35,8 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 		seeDate(d, "this document", older)
 		seeDate(d, "the newer document", newer)
 		seeLostSince(c, d, x)
-		helpAcknowledge(c, d, "link from the newer document instead. To correct a date, "+howToDate(c, older, newer), x)
+		dating := howToDate(c, older, newer, "add the path to the roadmap phase that created it")
+		helpAcknowledge(c, d, "link from the newer document instead. To correct a date, "+dating, x)
 	}
 	if x.Path != to && x.Status != corpus.External {
 		d.Message += "; " + InQuotes(x.Text) + " belongs to that document"
@@ -96,13 +97,13 @@ func seeLostSince(c *corpus.Corpus, found *diag.Diagnostic, links ...corpus.Cros
 	}
 }
 
-// howToDate says how to change either of two dates.
-func howToDate(c *corpus.Corpus, a, b corpus.Date) string {
+// howToDate says how to change either of two dates. It adds the advice for the roadmap only if that could help.
+func howToDate(c *corpus.Corpus, a, b corpus.Date, inRoadmap string) string {
 	const inManifest = "set the document's “Since” in the manifest"
 	if c.Config.Roadmap == "" || (a.Source == corpus.FromManifest && b.Source == corpus.FromManifest) {
 		return inManifest
 	}
-	return "add the path to the roadmap phase that created it, or " + inManifest
+	return inRoadmap + ", or " + inManifest
 }
 
 // A domainPair is the folders of the source and the target of a link.
@@ -146,7 +147,11 @@ func mutualLinks(p *check.Pass) {
 			found.Covers(x.From.File, x.Span, x.OwnerPath, message)
 		}
 		seeLostSince(c, found, slices.Concat(there, back)...)
-		dating := howToDate(c, c.DateOf(there[0].From.Path), c.DateOf(there[0].OwnerPath))
+		from, to := c.DateOf(there[0].From.Path), c.DateOf(there[0].OwnerPath)
+		if from.File != nil && to.File != nil {
+			found.See(from.File, from.Span, "both documents have the same date: "+from.Text)
+		}
+		dating := howToDate(c, from, to, "name it in a roadmap phase after the first milestone")
 		helpAcknowledge(c, found, "remove the links in one direction. To say which domain is newer, "+dating, there...)
 		p.Report(found)
 	}

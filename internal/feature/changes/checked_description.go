@@ -224,7 +224,10 @@ func stem(name string) string {
 
 // dates lists the date of each document, which decides which links are back-links.
 func (r *revision) dates() *watchedList {
-	list := &watchedList{added: "redates %s"}
+	list := &watchedList{
+		added:  "redates %s",
+		advice: "If the domain is older, add its folder to the roadmap phase that created it",
+	}
 	for _, d := range r.dated {
 		date := r.corpus.DateOf(d.Path)
 		place := rules.AtFile(r.corpus, d.Path)
