@@ -30,6 +30,9 @@ const badYAML = "write “key: value” lines between the two lines of dashes, o
 // metaReader decodes front matter. Validate the block first, because goldmark-meta is too lenient.
 var metaReader = goldmark.New(goldmark.WithExtensions(meta.Meta))
 
+// onlyDashes matches a line at which goldmark-meta would stop reading, although it is part of a list or a long text.
+var onlyDashes = regexp.MustCompile(`(?m)^[ \t]*-+[ \t]*$`)
+
 // frontMatterBlock finds the block between a leading "---" line and the next one. To rule out a
 // thematic break, the block must start with a key or be plain text above the title.
 //
@@ -134,7 +137,8 @@ func (d *Document) readFrontMatter() int {
 		pairs = mapping.Values
 	}
 	pc := parser.NewContext()
-	metaReader.Parser().Parse(text.NewReader([]byte("---\n"+yamlText+"---\n")), parser.WithContext(pc))
+	whole := "---\n" + onlyDashes.ReplaceAllString(yamlText, "$0 #") + "---\n"
+	metaReader.Parser().Parse(text.NewReader([]byte(whole)), parser.WithContext(pc))
 	values, err := meta.TryGet(pc)
 	if err != nil {
 		d.problem("markdown/front-matter", block, "the front matter isn't valid YAML: "+firstLine(err.Error()), badYAML)

@@ -30,7 +30,7 @@ type FrontMatter struct {
 	Requirements []*Mention
 	// Order is the position in the navigation, or nil.
 	Order *float64
-	// Draft means "draft: true" or "published: false". In invalid YAML, either key is enough.
+	// Draft means "published: false", or "draft" with any value but false. In invalid YAML, either key is enough.
 	Draft bool
 	// Unlisted means "unlisted: true", and Unsearched means "search: false".
 	Unlisted, Unsearched bool
@@ -159,7 +159,8 @@ func (r *frontReader) read(pair *yamlast.MappingValueNode) {
 // readSwitches reads the keys that aren't strings.
 func (f *FrontMatter) readSwitches() {
 	value := func(key string) string { return fmt.Sprint(f.values[key]) }
-	f.Draft = value("draft") == "true" || value("Draft") == "true" || value("published") == "false"
+	isSet := func(key string) bool { return f.values[key] != nil && value(key) != "false" } // also by a typo
+	f.Draft = isSet("draft") || isSet("Draft") || value("published") == "false"
 	f.Unlisted = value("unlisted") == "true"
 	f.Unsearched = value("search") == "false"
 	if order, err := strconv.ParseFloat(value("order"), 64); err == nil {

@@ -16,6 +16,9 @@ func TestDraft(t *testing.T) {
 		"+++\ndraft = true\n+++":                              true,
 		"+++\ndraft = false\n+++":                             false,
 		"---\ndraft: yes\n---\n<<<<<<< a\n=======\n>>>>>>> b": true,
+		"---\ndraft: ture\n---":                               true,
+		"---\na: |\n  b\n  ---\ndraft: true\n---":             true,
+		"---\na:\n-\n  b: c\ndraft: true\n---":                true,
 		"draft: true":                                         false,
 	} {
 		if got := Bytes("a.md", []byte(front+"\n\n# A\n")).Front.Draft; got != want {
