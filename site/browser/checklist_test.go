@@ -336,5 +336,6 @@ func TestDoesNotApply(t *testing.T) {
 	b.reload()
 	b.await(counter + ` === "1 of 3 marked"`)
 	b.check("the answer stays", `document.querySelector(`+quoted(answer)+`).ariaPressed === "true"`)
+	b.check("Copy can't turn it into a finding", `!document.querySelector('[data-id="lock P1"] > .check-tools [data-copy]').checkVisibility()`)
 	b.check("the comment counts it", `document.querySelector(".review-result pre").textContent.endsWith("no findings. Of these principles, 1 did not apply.")`)
 }
