@@ -141,6 +141,10 @@ func TestNoSentenceIsDropped(t *testing.T) {
 		if notes := Find(PageOf(t, files, "domains/ferry/decks.html"), "p", "class", "note"); len(notes) != 2 {
 			t.Errorf("got %d margin notes, want those for buses and boats", len(notes))
 		}
+		links := TextOf(PageOf(t, files, "domains/ferry/p1.html"))
+		if !strings.Contains(links, "Cars (P1, except for bicycles)") || strings.Contains(links, "Buses (") {
+			t.Errorf("a link to a section must keep its parentheses only if they do more than cite: %s", links)
+		}
 		if len(Find(PageOf(t, files, "domains/ferry/p1.html"), "a", "href", "first-principles.html#A-note-1")) != 1 {
 			t.Error("the page of a principle doesn't link to its footnote")
 		}

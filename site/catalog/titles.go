@@ -43,6 +43,35 @@ func (s *Catalog) NameIn(d *corpus.Document) string {
 	return strings.TrimSuffix(s.ShortTitle(d), " in "+DomainTitle(d.Domain))
 }
 
+// SectionTitle returns the text of a link to a section. It leaves out parentheses that only cite, such as "(P1, C2
+// Clarity)", but keeps "(P1, except for refunds)" and "(SHA-256)".
+func SectionTitle(d *corpus.Document, sec *parse.Section) string {
+	if !sec.Annotated() {
+		return sec.Title
+	}
+	rest := sec.Text
+	skip := func(text string) { rest = strings.TrimLeft(strings.TrimPrefix(rest, text), " (),;/") }
+	skip(sec.Title)
+	for _, ref := range d.ReferencesIn(sec.Annotation) {
+		skip(ref.Text)
+		switch {
+		case ref.Principle != nil:
+			skip(ref.Principle.Title)
+		case ref.Core != nil:
+			skip(ref.Core.Title)
+		default:
+			skip(CrossLink + " " + ref.Text)
+		}
+	}
+	if rest != "" {
+		return sec.Text
+	}
+	return sec.Title
+}
+
+// CrossLink is the word with which the parentheses of a heading introduce a document.
+const CrossLink = "cross-link"
+
 // DomainTitle returns the title of a domain for a page.
 func DomainTitle(d *corpus.Domain) string { return Brief(d.Title()) }
 

@@ -73,7 +73,7 @@ func (s *exporter) checklistText(w io.Writer) error {
 
 func (s *exporter) principleText(p *corpus.Principle) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "# %s. %s\n\n%s\n\n", p.Name(), p.Title, p.Markdown())
+	fmt.Fprintf(&b, "# %s. %s\n\n%s\n\n", p.Name(), p.WrittenTitle(), p.Markdown())
 	if numbers := p.CoreNumbers(); len(numbers) > 0 {
 		var names []string
 		for _, n := range numbers {
@@ -90,7 +90,7 @@ func (s *exporter) principleText(p *corpus.Principle) string {
 	if sections := s.Corpus.SectionsOf(p); len(sections) > 0 {
 		b.WriteString("\n## Sections about it\n\n")
 		for _, sec := range sections {
-			title := strings.ReplaceAll(catalog.Brief(sec.Title), "]", `\]`)
+			title := strings.ReplaceAll(catalog.Brief(catalog.SectionTitle(sec.Document, sec.Section)), "]", `\]`)
 			url := routes.Relative(routes.MarkdownURL(routes.PrinciplePage(p)), s.Routes.Markdown(sec.Document), "")
 			fmt.Fprintf(&b, "- [%s](%s#%s) in `%s`\n", title, url, sec.Anchor, sec.Document.Path)
 		}

@@ -52,7 +52,7 @@ func subjectOf(d *corpus.Document) string {
 	var titles []string
 	for _, sec := range d.Sections {
 		if sec.Level == 2 && !listsViolations[sec] && !sec.Block.Generated {
-			titles = append(titles, sectionNumber.ReplaceAllString(sec.Title, ""))
+			titles = append(titles, sectionNumber.ReplaceAllString(catalog.SectionTitle(d, sec), ""))
 		}
 	}
 	return cmp.Or(firstFew(titles, few), catalog.Summary(d))

@@ -146,7 +146,7 @@ func (s *builder) homeChain() *chain {
 	sections := s.Corpus.SectionsOf(p)
 	hasExample := func(sec *corpus.AnnotatedSection) bool { return contentLabel(sec.Section) != "" }
 	kept := sections[max(0, slices.IndexFunc(sections, hasExample))]
-	c.Kept.Text = catalog.Brief(kept.Title)
+	c.Kept.Text = catalog.Brief(catalog.SectionTitle(kept.Document, kept.Section))
 	c.Kept.URL = routes.Relative("", s.DocumentURL(kept.Document), s.HeadingAnchor(kept.Document, kept.Section))
 	c.Kept.Below = s.ShortTitle(kept.Document)
 	return c

@@ -146,12 +146,9 @@ func (p *placement) MarginNote(sec *parse.Section) (note template.HTML, hasAnnot
 func (p *placement) annotationLinks(sec *parse.Section) template.HTML {
 	written := p.doc.File.Slice(source.Span{Start: sec.Annotation.Start, End: sec.Span.End})
 	hasMarkup := sec.Annotated() && strings.ContainsAny(written, "[<~") // a link, a footnote, HTML, or deleted text
-	if !sec.Annotated() || sec.Title == "" || hasMarkup {
+	if !sec.Annotated() || sec.Title == "" || hasMarkup || catalog.SectionTitle(p.doc, sec) != sec.Title {
 		return ""
 	}
-	rest := sec.Text
-	skip := func(text string) { rest = strings.TrimLeft(strings.TrimPrefix(rest, text), " (),;/") }
-	skip(sec.Title)
 	var w markup.Writer
 	seen := map[row]bool{}
 	for _, ref := range p.doc.ReferencesIn(sec.Annotation) {
@@ -159,23 +156,13 @@ func (p *placement) annotationLinks(sec *parse.Section) template.HTML {
 		if link.URL == "" {
 			return ""
 		}
-		if link.Number == crossLink {
-			skip(crossLink)
-		}
-		skip(ref.Text)
-		skip(link.Text)
 		if !seen[link] {
 			seen[link] = true
 			link.writeLink(&w)
 		}
 	}
-	if rest != "" {
-		return ""
-	}
 	return w.HTML()
 }
-
-const crossLink = "cross-link"
 
 // noteLink returns the zero value if a note can't show a reference.
 func (p *placement) noteLink(ref *corpus.Reference) row {
@@ -190,7 +177,7 @@ func (p *placement) noteLink(ref *corpus.Reference) row {
 	case ref.Entry != nil:
 		return row{Number: ref.Text, Text: catalog.Brief(ref.Entry.Title), URL: url, Class: "entry"}
 	case ref.Target != nil && fragment == "":
-		return row{Number: crossLink, Text: p.s.titleFrom(ref.Target, p.doc.Domain), URL: url}
+		return row{Number: catalog.CrossLink, Text: p.s.titleFrom(ref.Target, p.doc.Domain), URL: url}
 	}
 	return row{}
 }

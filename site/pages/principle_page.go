@@ -132,7 +132,8 @@ func (s *builder) applyingSections(p *corpus.Principle, url string) (out groups[
 	for _, sec := range s.Corpus.SectionsOf(p) {
 		title := s.titleFrom(sec.Document, p.Domain)
 		link := routes.Relative(url, s.DocumentURL(sec.Document), s.HeadingAnchor(sec.Document, sec.Section))
-		out.add(title, title, row{Text: catalog.Brief(sec.Title), URL: link, Below: contentLabel(sec.Section)})
+		heading := catalog.Brief(catalog.SectionTitle(sec.Document, sec.Section))
+		out.add(title, title, row{Text: heading, URL: link, Below: contentLabel(sec.Section)})
 	}
 	return out
 }

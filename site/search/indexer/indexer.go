@@ -112,7 +112,7 @@ func (b *unitBuilder) sections() {
 		u := search.Unit{
 			Kind:     search.Section,
 			URL:      "#" + b.s.HeadingAnchor(b.doc, sec),
-			Label:    sec.Title,
+			Label:    catalog.SectionTitle(b.doc, sec),
 			Title:    sec.Title,
 			Headings: b.headings(above),
 		}
