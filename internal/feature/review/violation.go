@@ -2,9 +2,11 @@ package review
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -72,12 +74,29 @@ func Rows(c *corpus.Corpus) []*Row {
 			inTables[row.AntiPattern] = true
 		}
 	}
+	isExcluded := excludedAntiPatterns(c)
 	for _, a := range c.AntiPatterns {
+		if a.Domain == nil && isExcluded(a.ID) {
+			continue
+		}
 		if domain := cmp.Or(a.Domain, c.CoreDomain()); domain != nil && !inTables[a.ID] {
 			rows = append(rows, registerRow(a, domain))
 		}
 	}
 	return rows
+}
+
+// excludedAntiPatterns returns a test for the ids that start with the name of a domain that the settings exclude.
+func excludedAntiPatterns(c *corpus.Corpus) func(id string) bool {
+	var prefixes []string
+	for _, name := range c.Paths() {
+		if folder := config.DomainOf(name); folder != "" && c.Document(name) == nil {
+			prefixes = append(prefixes, path.Base(folder)+"-")
+		}
+	}
+	return func(id string) bool {
+		return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(id, prefix) })
+	}
 }
 
 // RowsOf returns the rows of the violation tables in a document. Outside of domains, a row needs a principle.
