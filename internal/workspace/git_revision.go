@@ -67,7 +67,9 @@ func (s *Snapshot) ChangeSince(ctx context.Context, rev string) (*review.Change,
 	}
 	paths = xslices.Filter(paths, func(name string) bool { return !isNested || !filetree.InFolder(name, nested) })
 	lines, err := repository.ChangedLines(ctx, commit)
-	if err != nil {
+	if errors.Is(err, git.ErrLongDiff) {
+		s.workspace.options.Warnf("%v, so the rest of it suggests domains only by its paths", err)
+	} else if err != nil {
 		s.workspace.options.Warnf("only the paths suggest domains, because the changed lines can't be read: %v; "+
 			"in a partial clone, run git diff %s first", err, commit)
 	}

@@ -26,6 +26,9 @@ func (r *Repository) ChangedFiles(ctx context.Context, commit string) ([]string,
 	return slices.Compact(paths), nil
 }
 
+// ErrLongDiff comes with the lines that [Repository.ChangedLines] read before it reached its limit.
+var ErrLongDiff = fmt.Errorf("the diff is longer than %d MiB", maxDiffSize>>20)
+
 // maxDiffSize is how many bytes of a diff [Repository.ChangedLines] reads.
 const maxDiffSize = 8 << 20
 
@@ -45,7 +48,10 @@ func (r *Repository) ChangedLines(ctx context.Context, commit string) (map[strin
 	}
 	diff, _ := io.ReadAll(io.LimitReader(out, maxDiffSize)) // Wait reports a failure
 	_ = out.Close()                                         // this ends git if the diff is longer
-	if err := command.Wait(); err != nil && len(diff) < maxDiffSize {
+	switch err := command.Wait(); {
+	case len(diff) == maxDiffSize:
+		return parseChangedLines(string(diff)), ErrLongDiff
+	case err != nil:
 		return nil, fmt.Errorf("git diff: %w", err)
 	}
 	return parseChangedLines(string(diff)), nil

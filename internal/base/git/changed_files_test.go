@@ -68,7 +68,7 @@ func TestChangedLinesAreBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lines, err := r.ChangedLines(t.Context(), "HEAD"); err != nil || len(lines) != 10 {
+	if lines, err := r.ChangedLines(t.Context(), "HEAD"); err != ErrLongDiff || len(lines) != 10 {
 		t.Errorf("got the lines of %d files, and %v", len(lines), err)
 	}
 }

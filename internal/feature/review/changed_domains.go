@@ -125,8 +125,8 @@ func (l *Checklist) Notes() (notes []string) {
 		notes = append(notes, fmt.Sprintf("Skipped %s as generated, vendored, or locked: %s.",
 			plaintext.Count(len(files), "file"), someFiles(files)))
 	}
-	if files := xslices.Filter(l.Change.written, isLeftOut); len(files) > 0 && len(l.Domains) > 0 {
-		notes = append(notes, "No domain in this list applies to "+someFiles(files)+".")
+	if files := xslices.Filter(l.Change.written, isLeftOut); len(files) > 0 {
+		notes = append(notes, "No domain here applies to "+someFiles(files)+".")
 	}
 	if general := xslices.Filter(l.Domains, func(d *Domain) bool { return d.General }); len(general) > 0 {
 		notes = append(notes, "This list leaves out the violations of "+plaintext.Count(len(general), "domain")+
@@ -139,7 +139,8 @@ func isSkipped(name string) bool { return config.Match(skippedFiles, name) }
 
 // skippedFiles are clearly generated, vendored, or locked. If a person may have written a file, don't list it.
 var skippedFiles = []string{
-	"**/{vendor,node_modules,third_party,thirdparty,dist,generated,__generated__,__snapshots__}/**",
+	"**/{vendor,node_modules,third_party,thirdparty,generated,__generated__,__snapshots__}/**",
+	"**/dist/**/*.{js,mjs,cjs,css,html,map,d.ts}",
 	"**/*.{lock,lockb,lockfile,snap,js.map,css.map,min.js,min.css}",
 	"**/*{.pb,.gen,_generated,.generated}.*",
 	"**/*_pb2*.py*",

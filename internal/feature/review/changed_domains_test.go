@@ -59,7 +59,9 @@ func TestLayoutOfAChange(t *testing.T) {
 		{"a.c", "hidden\nrack" + strings.Repeat(" ", longLine), all, 0, "Applies to all code."},
 		{"lang/001.down.sql", "", all, 0, "leaves out the violations of 5 domains"},
 		{"CMakeLists.txt", "", all, 0, ""},
-		{"racks.md", "rack", "", 0, "No principle applies"},
+		{"racks.md", "rack", "", 0, "no source file.\n\nNo domain here applies to `racks.md`."},
+		{"cmd/dist/a.c", "", all, 0, ""},
+		{"web/dist/a.js", "", "", 0, "Skipped 1 file as generated"},
 		{"vendor/rack.zig", "rack", "", 0, "Skipped 1 file as generated"},
 		{"deps.lock", "rack", "zig", 1, "Applies to `deps.lock`."},
 	} {
