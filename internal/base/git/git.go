@@ -176,8 +176,13 @@ func (r *Repository) shallow(ctx context.Context) bool {
 	return strings.TrimSpace(string(out)) == "true"
 }
 
-// MergeBase returns the last common commit of HEAD and rev.
+// MergeBase returns the last common commit of HEAD and rev. Unlike git, it prefers a remote branch to a tag of the
+// same name. Otherwise, anyone who can push a tag named origin/main could choose the base of a pull request.
 func (r *Repository) MergeBase(ctx context.Context, rev string) (string, error) {
+	remote := "refs/remotes/" + rev
+	if _, err := r.run(ctx, "show-ref", "--verify", "--quiet", remote); err == nil {
+		rev = remote
+	}
 	commit, err := r.Commit(ctx, rev)
 	if err != nil {
 		return "", err

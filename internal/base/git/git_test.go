@@ -249,6 +249,11 @@ func TestMergeBase(t *testing.T) {
 	if base, err := r.MergeBase(t.Context(), "side"); err != nil || base != head {
 		t.Errorf("got %s, %v", base, err)
 	}
+	run(t, dir, "update-ref", "refs/remotes/origin/main", "side")
+	run(t, dir, "tag", "origin/main", "apart")
+	if base, err := r.MergeBase(t.Context(), "origin/main"); err != nil || base != head {
+		t.Errorf("a tag hides the remote branch: got %s, %v", base, err)
+	}
 	if _, err := r.MergeBase(t.Context(), "apart"); err == nil || !strings.Contains(err.Error(), "have no common commit") {
 		t.Errorf("got %v", err)
 	}
