@@ -121,6 +121,11 @@ func (w *Workspace) loadRevision(
 // checkBase loads the merge base with its own configuration and baseline.
 func (s *Snapshot) checkBase(ctx context.Context, rev string) (*check.Base, error) {
 	w := s.workspace
+	// A pull request could move the corpus and leave a link. The base would then seem to have no settings.
+	if link, _ := untrustedLink(w.options.Dir); link != "" {
+		return nil, fmt.Errorf("--since can't follow the symbolic link %s; "+
+			"if you trust it, pass its target to -C", link)
+	}
 	repository, commit, err := mergeBase(ctx, w.dir, rev)
 	if err != nil {
 		return nil, err
