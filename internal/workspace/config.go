@@ -83,7 +83,13 @@ func (w *Workspace) validateConfig(c *corpus.Corpus) error {
 	cfg := c.Config
 	if files := slices.Concat(c.Paths(), c.Checkout.Files); cfg.ValidateGlobs(files, nil) != nil {
 		// Other clones lack a private note that git ignores. But if git ignores the whole root, that excuses no typo.
-		ignored := repositoryFS{workspace: w}.WouldIgnore(append([]string{"."}, cfg.Exclude...))
+		paths := append([]string{"."}, cfg.Exclude...)
+		for _, glob := range cfg.Exclude {
+			if exists, _, _ := c.Find(glob); !exists {
+				paths = append(paths, glob+"/") // otherwise, git takes a missing folder for a file
+			}
+		}
+		ignored := repositoryFS{workspace: w}.WouldIgnore(paths)
 		if ignored["."] {
 			ignored = nil
 		}

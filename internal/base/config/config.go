@@ -251,7 +251,7 @@ func (c *Config) Ignored(rule, path string) bool {
 const maxSuggestions = 10
 
 // ValidateGlobs returns one error for all configured globs that match none of the paths, or nil. Such a glob is
-// usually a typo that hides documents. The globs in optional may match nothing.
+// usually a typo that hides documents. A glob may match nothing if optional has it, perhaps with a final slash.
 func (c *Config) ValidateGlobs(paths []string, optional map[string]bool) error {
 	var problems []error
 	for _, g := range c.globs {
@@ -259,7 +259,7 @@ func (c *Config) ValidateGlobs(paths []string, optional map[string]bool) error {
 			ok, _ := doublestar.Match(g.text, path)
 			return ok
 		})
-		if !alive && !optional[g.text] {
+		if !alive && !optional[g.text] && !optional[g.text+"/"] {
 			problem := g.problem
 			if len(problems) < maxSuggestions {
 				problem.Message += c.didYouMean(g.text, suggestGlobs(g.text, paths))
