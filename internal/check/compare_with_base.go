@@ -15,6 +15,8 @@ type Base struct {
 	Corpus *corpus.Corpus
 	// Baseline is the baseline of that revision, or nil.
 	Baseline *Baseline
+	// Flags are those that repeat the comparison on the command line, each after a space: " --since main -C docs".
+	Flags string
 }
 
 // compareWithBase runs the chosen rules that compare a corpus with its base. Only the settings of the base

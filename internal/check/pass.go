@@ -44,6 +44,14 @@ func (p *Pass) Silences(ig *parse.Ignore) bool { return p.runner.used[ig] }
 // Name returns the name of the rule.
 func (p *Pass) Name() string { return p.rule.Name }
 
+// FixCommand returns the command that applies the safe fixes of this check.
+func (p *Pass) FixCommand() string {
+	if p.Base == nil {
+		return "atelier check --fix"
+	}
+	return "atelier check" + p.Base.Flags + " --fix"
+}
+
 // Report adds a finding, and fills in its rule and its default severity. It ignores nil.
 func (p *Pass) Report(d *diag.Diagnostic) {
 	if d == nil {

@@ -32,13 +32,24 @@ type Date struct {
 	// title of the domain. File is nil if there is no such place.
 	File *source.File
 	Span source.Span
+	// Phase is the row of the roadmap that the date comes from, or nil.
+	Phase *RoadmapPhase
 }
 
 // DateOf returns the date of a written or planned document. The section "Direction" of docs/format.md has the rule.
 func (c *Corpus) DateOf(name string) Date {
+	if date, isKept := c.keptDates[name]; isKept {
+		return date
+	}
 	row := c.Manifest.RowOf(name)
 	if row.Dated() {
-		date := Date{row.Since, FromManifest, row.SinceText, c.Manifest.Document.File, row.NameSpan()}
+		date := Date{
+			Since:  row.Since,
+			Source: FromManifest,
+			Text:   row.SinceText,
+			File:   c.Manifest.Document.File,
+			Span:   row.NameSpan(),
+		}
 		if row.Unphased() {
 			date.Text = "no milestone"
 		}
@@ -68,12 +79,20 @@ func (c *Corpus) DateOf(name string) Date {
 	return date
 }
 
+// WithDates returns the same corpus, except that some documents, by path, have the given dates. It replaces the dates
+// of an earlier call.
+func (c *Corpus) WithDates(dates map[string]Date) *Corpus {
+	out := *c
+	out.keptDates = dates
+	return &out
+}
+
 // HasRoadmap reports whether the corpus has a roadmap with phases. If so, each document of a domain has a date.
 func (c *Corpus) HasRoadmap() bool { return c.roadmapDates().byPath != nil }
 
 // roadmapDates are the dates that the roadmap gives to documents.
 type roadmapDates struct {
-	// byPath has the earliest phase that names each path. Anything in a domain's folder also names its principles.
+	// byPath has the earliest phase that names each path. A domain's folder means its principles.
 	byPath  map[string]Date
 	assumed Date
 }
@@ -89,17 +108,19 @@ func (c *Corpus) readRoadmapDates() roadmapDates {
 	earliest.Since, _ = ParseSince(earliest.Text)
 	dates := roadmapDates{byPath: map[string]Date{}, assumed: earliest}
 	for _, p := range slices.Backward(phases) { // so that the earliest phase wins
-		date := Date{Since: p.Place, Source: FromRoadmap, Text: p.ID, File: c.Document(c.Config.Roadmap).File}
+		date := Date{Since: p.Place, Source: FromRoadmap, Text: p.ID, Phase: p}
+		date.File = c.Document(c.Config.Roadmap).File
 		if !earliest.Since.Before(p.Place) {
 			date.Since = earliest.Since
 			date.Text = earliest.Text
 		}
 		for _, d := range slices.Backward(p.Deliverables) {
-			if folder := c.domainFolderAround(d.Path); folder != "" {
-				date.Span = d.Span
-				dates.byPath[d.Path] = date
-				dates.byPath[config.PrinciplesOf(folder)] = date
+			name := d.Path
+			if name == c.domainFolderAround(name) {
+				name = config.PrinciplesOf(name)
 			}
+			date.Span = d.Span
+			dates.byPath[name] = date
 		}
 	}
 	return dates

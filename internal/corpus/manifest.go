@@ -98,6 +98,12 @@ func (r *ManifestRow) InPathColumn() bool {
 // Dated reports whether the row has a valid Since, which may be [NoPhase]. It is false for nil.
 func (r *ManifestRow) Dated() bool { return r != nil && r.dated }
 
+// IsDateTable reports whether a table of the manifest is "| Document | Since |". Such a table can keep the dates of
+// phases that the roadmap no longer has.
+func IsDateTable(t *parse.Table) bool {
+	return len(t.Header) == 2 && t.Name(0) == "document" && t.Name(1) == "since"
+}
+
 // NoPhase is the value of the Since column for a document without a phase.
 const NoPhase = "–"
 
@@ -271,6 +277,15 @@ func (m *Manifest) chooseRows() {
 		}
 		if old := m.byPath[r.Path]; old == nil || r.outranks(old) {
 			m.byPath[r.Path] = r
+		}
+	}
+	for _, r := range m.Names {
+		// A row with a Path column outranks all others, but may have no date.
+		if chosen := m.byPath[r.Path]; r.dated && r.IsSubject && chosen.SinceText == "" {
+			chosen.Since = r.Since
+			chosen.SinceText = r.SinceText
+			chosen.SinceCell = r.SinceCell
+			chosen.dated = true
 		}
 	}
 	m.Rows = xslices.Filter(m.Names, func(r *ManifestRow) bool { return m.byPath[r.Path] == r })

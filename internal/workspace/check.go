@@ -140,7 +140,7 @@ func (s *Snapshot) newChecker(ctx context.Context, o CheckOptions) (c *checker, 
 func (c *checker) run(ctx context.Context, s *Snapshot) (check.Result, error) {
 	options := c.options
 	options.InScope = func(d *diag.Diagnostic) bool { return c.covers(s, d) }
-	result, err := s.runRules(ctx, options)
+	result, err := check.Run(ctx, c.corpusOf(s), allRules(), options)
 	if err != nil {
 		return result, err
 	}
@@ -154,8 +154,16 @@ func (c *checker) run(ctx context.Context, s *Snapshot) (check.Result, error) {
 	}), nil
 }
 
+// corpusOf returns the corpus to check. In a change, an edit of the roadmap doesn't redate existing documents.
+func (c *checker) corpusOf(s *Snapshot) *corpus.Corpus {
+	if c.options.Base == nil {
+		return s.corpus
+	}
+	return changes.WithOldDates(c.options.Base.Corpus, s.corpus)
+}
+
 func (c *checker) findings(s *Snapshot, result check.Result) *report.Findings {
-	findings := report.New(s.corpus, allRules(), result)
+	findings := report.New(c.corpusOf(s), allRules(), result)
 	findings.Within = c.within
 	findings.Origin = sync.OnceValue(func() string { return string(s.workspace.Origin(context.Background())) })
 	return findings

@@ -154,7 +154,10 @@ func (s *Snapshot) checkBase(ctx context.Context, rev string) (*check.Base, erro
 			err)
 		sel = s.corpus.Selection().AtRevision(git.OwnPaths(tree))
 	}
-	base := &check.Base{}
+	base := &check.Base{Flags: " --since " + rev + w.RootFlag()}
+	if w.options.ConfigFile != "" {
+		base.Flags += " --config " + w.options.ConfigFile
+	}
 	content, err = read(w.options.BaselineFile, check.BaselineFile)
 	if err != nil {
 		return nil, err

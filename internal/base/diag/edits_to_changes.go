@@ -18,7 +18,11 @@ func Changes(edits []Edit) []source.Change {
 	for _, path := range slices.Sorted(maps.Keys(byPath)) {
 		file := byPath[path][0].File
 		content, _ := Apply(file, byPath[path])
-		changes = append(changes, source.Change{Path: path, Old: file.Content(), New: content})
+		change := source.Change{Path: path, New: content}
+		if !file.IsNew {
+			change.Old = file.Content()
+		}
+		changes = append(changes, change)
 	}
 	return changes
 }

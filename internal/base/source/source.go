@@ -40,6 +40,8 @@ type File struct {
 	Path string
 	// Text is the normalized text: no byte-order mark, LF line ends.
 	Text string
+	// IsNew means that the file doesn't exist, so an edit creates it.
+	IsNew bool
 	// LineEnd is the first line ending on disk ("\n", "\r\n", or "\r"), so edits can match it.
 	LineEnd  string
 	content  string  // the bytes on disk; Text is a part of them unless they have a CR

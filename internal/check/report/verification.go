@@ -266,8 +266,9 @@ func (v *verifier) assumedDates() {
 	}
 	if len(domains) > 0 {
 		names := plaintext.List(xslices.Map(domains, func(d *corpus.Domain) string { return d.Name }), "and")
-		v.add("the date of "+names+", which is assumed to be "+v.Corpus.DateOf(domains[0].First.Path).Text,
-			"name each folder, such as "+domains[0].Path+"/, in a phase of "+v.Corpus.Config.Roadmap)
+		assumed := v.Corpus.DateOf(domains[0].First.Path).Text
+		v.add("the date of "+names+", which is assumed to be "+assumed,
+			"to confirm it, name each folder, such as "+domains[0].Path+"/, in a phase of "+assumed)
 	}
 }
 

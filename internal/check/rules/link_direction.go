@@ -35,8 +35,7 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 		seeDate(d, "this document", older)
 		seeDate(d, "the newer document", newer)
 		seeLostSince(c, d, x)
-		dating := howToDate(c, older, newer, "add the path to the roadmap phase that created it")
-		helpAcknowledge(c, d, "link from the newer document instead. To correct a date, "+dating, x)
+		helpAcknowledge(c, d, "link from the newer document instead. To correct a date, "+howToDate(c), x)
 	}
 	if x.Path != to && x.Status != corpus.External {
 		d.Message += "; " + InQuotes(x.Text) + " belongs to that document"
@@ -89,7 +88,7 @@ func seeLostSince(c *corpus.Corpus, found *diag.Diagnostic, links ...corpus.Cros
 			case row != nil && hasInvalidSince(c, row):
 				found.See(c.Manifest.Document.File, CellSpan(row.SinceCell), "this cell has no valid date")
 				return
-			case row.Dated() && isUnlisted(c, d):
+			case row.Dated() && IsUnlisted(c, d):
 				found.See(d.File, TitleSpan(d), "the manifest doesn't list this document, so it has no “Since”")
 				return
 			}
@@ -97,13 +96,13 @@ func seeLostSince(c *corpus.Corpus, found *diag.Diagnostic, links ...corpus.Cros
 	}
 }
 
-// howToDate says how to change either of two dates. It adds the advice for the roadmap only if that could help.
-func howToDate(c *corpus.Corpus, a, b corpus.Date, inRoadmap string) string {
+// howToDate says how to give a document another date. The roadmap can't redate a document that exists.
+func howToDate(c *corpus.Corpus) string {
 	const inManifest = "set the document's “Since” in the manifest"
-	if c.Config.Roadmap == "" || (a.Source == corpus.FromManifest && b.Source == corpus.FromManifest) {
-		return inManifest
+	if c.HasRoadmap() {
+		return inManifest + ", or name a new document in the roadmap phase that creates it"
 	}
-	return inRoadmap + ", or " + inManifest
+	return inManifest
 }
 
 // A domainPair is the folders of the source and the target of a link.
@@ -151,8 +150,8 @@ func mutualLinks(p *check.Pass) {
 		if from.File != nil && to.File != nil {
 			found.See(from.File, from.Span, "both documents have the same date: "+from.Text)
 		}
-		dating := howToDate(c, from, to, "name it in a roadmap phase after the first milestone")
-		helpAcknowledge(c, found, "remove the links in one direction. To say which domain is newer, "+dating, there...)
+		remedy := "remove the links in one direction. To say which domain is newer, " + howToDate(c)
+		helpAcknowledge(c, found, remedy, there...)
 		p.Report(found)
 	}
 }

@@ -86,7 +86,7 @@ func TestLinkRelatedLocations(t *testing.T) {
 			"link from the other document to the core document instead", "domains/older/first-principles.md",
 		}},
 		{"link/back-link", "the other way", []edit{{file: "MANIFEST.md"}, backward}, []string{
-			"remove the links in one direction. To say which domain is newer, name it in a roadmap phase after the first milestone, or set the document's “Since” in the manifest. To allow a link, add this table to MANIFEST.md, with your reason",
+			"remove the links in one direction. To say which domain is newer, set the document's “Since” in the manifest. To allow a link, add this table to MANIFEST.md, with your reason",
 			"domains/sample", "domains/sample/first-principles.md:7:47 the first link from “domains/sample”",
 		}},
 		{"link/dangling", "the most similar document", []edit{{decisions, topOf, topOf + "\nSee `domains/sample/topik`.\n"}}, []string{

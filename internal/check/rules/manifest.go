@@ -104,12 +104,14 @@ func manifestMissing(p *check.Pass) {
 	}
 }
 
-// hasInvalidSince reports whether a row's Since cell has no milestone. The cell may be empty if the roadmap has a date.
+// hasInvalidSince reports whether a row's Since cell has no milestone. The cell may be empty if the roadmap or
+// another row has a date.
 func hasInvalidSince(c *corpus.Corpus, row *corpus.ManifestRow) bool {
 	if row.SinceCell == nil || row.Dated() {
 		return false
 	}
-	return plaintext.OneLine(row.SinceText) != "" || c.DateOf(row.Path).Source != corpus.FromRoadmap
+	isDatedElsewhere := c.Manifest.RowOf(row.Path).Dated() || c.DateOf(row.Path).Source == corpus.FromRoadmap
+	return plaintext.OneLine(row.SinceText) != "" || !isDatedElsewhere
 }
 
 // manifestSinceCells reports the cells in the manifest's Since columns that don't have a milestone.

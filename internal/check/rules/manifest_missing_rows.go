@@ -12,8 +12,8 @@ import (
 	"atelier/internal/corpus"
 )
 
-// isUnlisted reports whether the manifest must list a document, but doesn't.
-func isUnlisted(c *corpus.Corpus, d *corpus.Document) bool {
+// IsUnlisted reports whether the manifest must list a document, but doesn't.
+func IsUnlisted(c *corpus.Corpus, d *corpus.Document) bool {
 	isGuide := d.Kind == corpus.KindGuide && !strings.EqualFold(path.Base(d.Path), "README.md")
 	mustBeListed := hasRules(d) || isGuide || d.Kind == corpus.KindCore
 	return mustBeListed && d.Row == nil && c.InCollection(d.Path)
@@ -27,7 +27,7 @@ func manifestUnlistedDocument(p *check.Pass) {
 	}
 	rows := newRowWriter(m)
 	for _, d := range c.Documents {
-		if !isUnlisted(c, d) {
+		if !IsUnlisted(c, d) {
 			continue
 		}
 		found := diag.At(d.File, TitleSpan(d), d.Path).About(d.Path).Say("%s doesn't list %s", m.Document.Path, d.Path).
@@ -38,7 +38,7 @@ func manifestUnlistedDocument(p *check.Pass) {
 		case d == domain.First:
 			found.Target = domain.Path
 			found.Help("add the domain “%s” to the manifest, with each of its documents", domain.Name)
-			missing = xslices.Filter(domain.Documents, func(d *corpus.Document) bool { return isUnlisted(c, d) })
+			missing = xslices.Filter(domain.Documents, func(d *corpus.Document) bool { return IsUnlisted(c, d) })
 		case domain.First.Row == nil:
 			continue // one finding for the whole domain
 		}
@@ -68,7 +68,7 @@ func MissingManifestRows(c *corpus.Corpus, documents ...*corpus.Document) []diag
 	rows := newRowWriter(m)
 	var edits []diag.Edit
 	for _, d := range documents {
-		if !isUnlisted(c, d) {
+		if !IsUnlisted(c, d) {
 			continue
 		}
 		if edit, ok := rows.insert([]*corpus.Document{d}); ok {

@@ -33,6 +33,7 @@ type revision struct {
 	// domains are the domains of both revisions, by their current names.
 	domains map[string]*corpus.Domain
 	// dated are the documents of both revisions whose links have a direction, and that have a date in the base.
+	// change/redated-document reports the edits of the roadmap, so their documents are left out.
 	dated []*corpus.Document
 }
 
@@ -47,10 +48,12 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	base.hasMoves = current.hasMoves
 	base.files = followDocuments(before, after)
 	current.files = base.files
+	redated := oldDates(before, after)
 	for _, d := range after.Documents {
+		_, hasOwnRule := redated[d.Path]
 		old := before.Document(cmp.Or(current.oldPaths[d.Path], d.Path))
 		hasDirection := after.FolderOf(d) != "" || d.Kind == corpus.KindGuide
-		if old != nil && hasDirection && before.DateOf(old.Path).Source != corpus.Undated {
+		if old != nil && hasDirection && !hasOwnRule && before.DateOf(old.Path).Source != corpus.Undated {
 			base.dated = append(base.dated, old)
 			current.dated = append(current.dated, d)
 		}
@@ -224,10 +227,7 @@ func stem(name string) string {
 
 // dates lists the date of each document, which decides which links are back-links.
 func (r *revision) dates() *watchedList {
-	list := &watchedList{
-		added:  "redates %s",
-		advice: "If the domain is older, add its folder to the roadmap phase that created it",
-	}
+	list := &watchedList{added: "redates %s"}
 	for _, d := range r.dated {
 		date := r.corpus.DateOf(d.Path)
 		place := rules.AtFile(r.corpus, d.Path)

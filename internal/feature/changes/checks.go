@@ -23,6 +23,14 @@ var Checks = check.Catalog{
 			Corpus:   changeDeletedInput,
 		},
 		{
+			Name:     "change/redated-document",
+			Summary:  "an edit of the roadmap changes the date of an existing document",
+			Severity: diag.Error,
+			Tier:     diag.TierIndependent,
+			Stage:    check.StageChange,
+			Corpus:   changeRedatedDocument,
+		},
+		{
 			Name:     "change/redirected-citation",
 			Summary:  "an unchanged citation now names another principle",
 			Severity: diag.Error,

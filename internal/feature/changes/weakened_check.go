@@ -20,9 +20,7 @@ type watchedList struct {
 	// added and removed continue the words "this change", with %s for an item. They are "" for a direction
 	// in which atelier can only check more.
 	added, removed string
-	// advice is an optional sentence for the help.
-	advice string
-	items  []watchedItem
+	items          []watchedItem
 	// includesAll means that the list has lost nothing, whatever its items are.
 	includesAll bool
 	// place is where removed items are reported, and items without a place of their own.
@@ -51,9 +49,6 @@ func changeWeakenedCheck(p *check.Pass) {
 		for _, found := range differences(before[name], after[name]) {
 			found.Group = name
 			found.Help("undo this, or ask a reviewer to confirm it, because atelier may now check less")
-			if advice := cmp.Or(after[name], before[name]).advice; advice != "" {
-				found.Hint += ". " + advice
-			}
 			p.Report(found)
 		}
 	}

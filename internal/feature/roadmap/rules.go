@@ -73,7 +73,7 @@ func uncovered(l *Plan, r *Requirement, unnamed bool) *diag.Diagnostic {
 }
 
 // roadmapUnknownPhase compares each Since with the roadmap. The roadmap may leave out phases before
-// its first one, and the milestones of planned documents.
+// its first one, the milestones of planned documents, and the phases in a table of dates.
 func roadmapUnknownPhase(p *check.Pass) {
 	l := sharedPlan.Get(p)
 	m := p.Corpus.Manifest
@@ -83,7 +83,8 @@ func roadmapUnknownPhase(p *check.Pass) {
 	first := slices.MinFunc(l.Phases, func(a, b *Phase) int { return a.Place.Compare(b.Place) })
 	for _, row := range m.Rows {
 		since, ok := corpus.ParseSince(row.SinceText)
-		if ok && !row.Planned && since.HasPhase && since.Compare(first.Place) > 0 && l.Phase(since) == nil {
+		isUnknown := ok && since.HasPhase && since.Compare(first.Place) > 0 && l.Phase(since) == nil
+		if isUnknown && !row.Planned && !corpus.IsDateTable(row.SinceCell.Table) {
 			found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.SinceText).About(l.Roadmap.Path)
 			found.Group = row.SinceText
 			p.Report(found.Say("the roadmap has no phase “%s”", row.SinceText).
