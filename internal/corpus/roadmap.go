@@ -3,6 +3,7 @@ package corpus
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"atelier/internal/parse"
@@ -35,6 +36,31 @@ func (p *RoadmapPhase) Version() string {
 
 // RoadmapPhases returns the phases in the order of the roadmap. A row without a number or a milestone isn't a phase.
 func (c *Corpus) RoadmapPhases() []*RoadmapPhase { return c.phases() }
+
+// deliverableHeaders are the names of the column with the deliverables of a phase, in lowercase.
+var deliverableHeaders = []string{"key deliverables", "deliverables", "deliverable"}
+
+// findPhaseTables finds the tables of the roadmap that list phases. Others may start with "Phase" too, such as a table
+// of tags. A table lists phases if it has deliverables, or if it has a status and no table of its milestone has
+// deliverables.
+func (d *Document) findPhaseTables() {
+	if d.Kind != KindRoadmap {
+		return
+	}
+	d.phaseTables = map[*parse.Table]bool{}
+	hasDeliverables := map[string]bool{} // by milestone
+	for _, t := range d.Tables {
+		if version, _ := MilestoneOf(t); t.Name(0) == "phase" && slices.ContainsFunc(deliverableHeaders, t.HasColumn) {
+			d.phaseTables[t] = true
+			hasDeliverables[version] = true
+		}
+	}
+	for _, t := range d.Tables {
+		if version, _ := MilestoneOf(t); t.HasColumn("status") && !hasDeliverables[version] {
+			d.phaseTables[t] = true
+		}
+	}
+}
 
 // readPhases reads the phase tables. The references of the roadmap must be resolved.
 func (c *Corpus) readPhases() (phases []*RoadmapPhase) {

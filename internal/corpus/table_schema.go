@@ -361,7 +361,7 @@ var Schemas = []*Schema{
 			{Name: "Name"},
 			{Name: "Type"},
 			{Name: "Status"},
-			{Name: "Key Deliverables"},
+			{Name: "Key Deliverables", Also: deliverableHeaders},
 		},
 		Reports: map[string]Report{MissingTable: {}, MissingColumn: {}},
 	},
@@ -406,6 +406,7 @@ type Table struct {
 
 // readTables finds the tables that match or nearly match a schema.
 func (d *Document) readTables() {
+	d.findPhaseTables()
 	d.findAntiPatternTables()
 	for _, t := range d.Tables {
 		if t.Generated {
@@ -431,7 +432,11 @@ func (d *Document) Schema(t *parse.Table) *Schema {
 	if register := d.antiPatternTables[t]; register != nil {
 		return register.Schema
 	}
-	return schemaOf(t, placesOf(d))
+	s := schemaOf(t, placesOf(d))
+	if s != nil && s.In == InRoadmap && !d.phaseTables[t] {
+		return nil
+	}
+	return s
 }
 
 func schemaOf(t *parse.Table, at Places) *Schema {

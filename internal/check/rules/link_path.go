@@ -23,20 +23,21 @@ func linkDangling(p *check.Pass, d *corpus.Document) {
 }
 
 func missingTarget(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	mayBePlan := ref.From.Kind == corpus.KindRoadmap && ref.Link == nil // a roadmap names future work
 	switch {
 	case ref.Status == corpus.Planned && ref.From.Kind != corpus.KindManifest:
-		return plannedLink(c, ref)
+		return plannedLink(c, ref).InfoIf(mayBePlan)
 	case ref.Status == corpus.Dangling && ref.Problem == corpus.NoTarget:
-		return danglingLink(c, ref)
+		return danglingLink(c, ref, mayBePlan)
 	case ref.Problem == corpus.NotInRepository:
-		return atPath(ref).
+		return atPath(ref).InfoIf(mayBePlan).
 			Say("“%s” isn't in the repository, because git ignores it", ref.Path).
 			Help("add it to git, or remove the link")
 	}
 	return nil
 }
 
-func danglingLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+func danglingLink(c *corpus.Corpus, ref *corpus.Reference, mayBePlan bool) *diag.Diagnostic {
 	written := writtenPath(ref)
 	d := atPath(ref).
 		About(ref.Path, c.Config.Manifest).
@@ -46,6 +47,7 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	if ref.Bare && !ref.CrossLink && c.Manifest.RowOf(ref.Path) == nil {
 		d.Severity = diag.Warning // the text may be about another project
 	}
+	d.InfoIf(mayBePlan)
 	d.Group += "\x00" + d.Severity.String() // an info or a warning must not hide an error
 	ext := path.Ext(ref.Path)
 	mayBeDocument := ref.Link == nil || ext == "" || strings.EqualFold(ext, ".md")

@@ -42,7 +42,7 @@ func (l *Plan) checkRow(p *Phase) *diag.Diagnostic {
 		f.Span = p.NumberSpan
 		f.Message = p.ID + " has two rows"
 		f.Help("remove or renumber one of the rows").See(l.Roadmap.File, first.NumberSpan, "the first row")
-	case !slices.Contains(Statuses, p.Status):
+	case p.Table.HasColumn("status") && !slices.Contains(Statuses, p.Status):
 		f.Target = "status"
 		f.Span = p.StatusSpan
 		f.Say("unknown status “%s” for %s", p.Status, p.ID).Help("use %s", plaintext.List(Statuses, "or"))
