@@ -18,14 +18,17 @@ import (
 
 func linkMissingAnchor(p *check.Pass, d *corpus.Document) {
 	missingOwnSections(p, d)
-	cited(p.Corpus, d, func(ref *corpus.Reference) {
-		switch {
-		case ref.Problem == corpus.NoAnchor:
-			p.Report(missingAnchor(ref).About(ref.Path))
-		case ref.Mention != nil && ref.Mention.Pattern != nil && ref.Status == corpus.Resolved && ref.Target != nil:
-			p.Report(wrongPatternTitle(ref))
-		}
-	})
+	eachLink(wrongAnchor)(p, d)
+}
+
+func wrongAnchor(_ *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	switch {
+	case ref.Problem == corpus.NoAnchor:
+		return missingAnchor(ref).About(ref.Path)
+	case ref.Mention != nil && ref.Mention.Pattern != nil && ref.Status == corpus.Resolved && ref.Target != nil:
+		return wrongPatternTitle(ref)
+	}
+	return nil
 }
 
 // missingAnchor returns the finding for an unknown principle, pattern, section, or fragment.

@@ -15,20 +15,24 @@ import (
 
 // linkNotPublished reports the valid links and images that the site drops.
 func linkNotPublished(p *check.Pass, d *corpus.Document) {
-	cited(p.Corpus, d, func(ref *corpus.Reference) {
-		switch {
-		case !ref.From.Published(), p.Corpus.Checkout.Omits(ref.Path):
-		case ref.Problem == corpus.NotPublished:
-			p.Report(unpublishedTarget(p.Corpus, ref))
-		case ref.Link != nil && ref.Status == corpus.External && ref.Problem == corpus.NoProblem:
-			p.Report(uncheckedTarget(ref))
-		}
-	})
+	eachLink(unpublishedLink)(p, d)
 	for _, ref := range d.References {
 		if ref.Link != nil && !ref.Generated && ref.From.Published() {
 			p.Report(remoteImage(ref))
 		}
 	}
+}
+
+func unpublishedLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+	switch {
+	case !ref.From.Published(), c.Checkout.Omits(ref.Path):
+		return nil
+	case ref.Problem == corpus.NotPublished:
+		return unpublishedTarget(c, ref)
+	case ref.Link != nil && ref.Status == corpus.External && ref.Problem == corpus.NoProblem:
+		return uncheckedTarget(ref)
+	}
+	return nil
 }
 
 func unpublishedTarget(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {

@@ -64,10 +64,16 @@ func eachDomain(rule check.DocumentFunc) check.DocumentFunc {
 	}
 }
 
-// eachLink checks each link and path. The function returns nil if the link is correct.
+// eachLink checks each link and path. The function returns nil if the link is correct. A finding is identified by its
+// file and target, so it stays accepted if its paragraph is reworded.
 func eachLink(rule func(*corpus.Corpus, *corpus.Reference) *diag.Diagnostic) check.DocumentFunc {
 	return func(p *check.Pass, d *corpus.Document) {
-		cited(p.Corpus, d, func(ref *corpus.Reference) { p.Report(rule(p.Corpus, ref)) })
+		cited(p.Corpus, d, func(ref *corpus.Reference) {
+			if found := rule(p.Corpus, ref); found != nil {
+				// Each severity counts its links separately, because a baseline has no infos.
+				p.Report(found.Covers(found.File, found.Span, found.Target+" "+found.Severity.String(), found.Message))
+			}
+		})
 	}
 }
 
