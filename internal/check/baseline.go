@@ -92,6 +92,17 @@ func MeansUnchecked(c *corpus.Corpus, rules []*Rule, d *diag.Diagnostic) bool {
 	return rules[i].Group() != "source" || document == nil || !document.IsOrdinaryPage()
 }
 
+// AdoptAdvice returns the advice to run "atelier adopt" if that would add a hidden roadmap to the settings, which
+// dates the domains. Otherwise, it returns "".
+func AdoptAdvice(c *corpus.Corpus) string {
+	hasRoadmap, _, _ := c.Find(c.Config.Roadmap)
+	hasBaseline, _, _ := c.Find(BaselineFile)
+	if hidden := c.HiddenRoadmaps(); len(hidden) == 1 && !hasRoadmap && !hasBaseline {
+		return "run atelier adopt, which dates the domains from " + hidden[0]
+	}
+	return ""
+}
+
 // UnreadTraces is the group of the findings about tables in the principles matrix that atelier can't read.
 const UnreadTraces = "unread traces"
 

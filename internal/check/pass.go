@@ -3,6 +3,7 @@ package check
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 
 	"atelier/internal/base/config"
@@ -64,6 +65,9 @@ func (p *Pass) Report(d *diag.Diagnostic) {
 	if d.Tier == 0 {
 		d.Tier = p.rule.Tier
 	}
+	if d.Weakens {
+		d.Hint += p.Config.WeakeningNote()
+	}
 	if d.Fix != nil && p.isOptional(d) {
 		fix := *d.Fix
 		fix.Safe = false
@@ -107,6 +111,7 @@ func (p *Pass) Forward() []*diag.Diagnostic {
 	for _, problem := range p.runner.problems() {
 		if problem.Rule == p.rule.Name {
 			d := *problem
+			d.Weakens = strings.Contains(d.Hint, config.FileName) // a file can't be read, so the hint offers to exclude it
 			p.Report(&d)
 		}
 	}

@@ -16,28 +16,38 @@ import (
 )
 
 // AdoptedSettings returns the change of the settings that an existing repository needs, or none. It names the only
-// hidden roadmap, and the only phase file next to the roadmap.
+// hidden roadmap, and the only phase file next to the roadmap. It makes a weakened check an error, unless the settings
+// choose a severity for that.
 func (s *Snapshot) AdoptedSettings() []source.Change {
 	c := s.corpus
 	settings := s.configFile.content
 	if c.Config.Plain && c.Config.File == "" {
 		settings = []byte(scaffold.PlainConfig)
 	}
-	// set returns the file that a setting names afterward. It keeps a file that exists.
-	set := func(key, current string, candidates []string) string {
-		if exists, _, _ := c.Find(current); exists || len(candidates) != 1 || s.workspace.options.ConfigFile != "" {
-			return current
-		}
-		edited := config.AddSetting(settings, key, candidates[0])
-		if _, err := s.workspace.parseConfig(config.Default(), inputFile{content: edited}); err != nil {
-			return current
+	// accept keeps an edit if the settings are still valid, and are those in use.
+	accept := func(edited []byte) bool {
+		_, err := s.workspace.parseConfig(config.Default(), inputFile{content: edited})
+		if err != nil || s.workspace.options.ConfigFile != "" {
+			return false
 		}
 		settings = edited
-		return candidates[0]
+		return true
+	}
+	// set returns the file that a setting names afterward. It keeps a file that exists.
+	set := func(key, current string, candidates []string) string {
+		exists, _, _ := c.Find(current)
+		if !exists && len(candidates) == 1 && accept(config.AddSetting(settings, key, candidates[0])) {
+			return candidates[0]
+		}
+		return current
 	}
 	plan := set("roadmap", c.Config.Roadmap, c.HiddenRoadmaps())
 	if exists, _, _ := c.Find(plan); exists && !c.Config.Plain {
 		set("phase", c.Config.Phase, roadmap.FindStates(c, path.Dir(plan)))
+	}
+	if _, isSet := c.Config.SeverityOf(config.WeakenedCheck); !isSet && !accept(config.AddStrictSeverity(settings)) {
+		s.workspace.options.Warnf("to stop pull requests that make atelier check less, "+
+			"add “%s: error” to the setting “severity”", config.WeakenedCheck)
 	}
 	if bytes.Equal(settings, s.configFile.content) {
 		return nil

@@ -71,6 +71,8 @@ type Diagnostic struct {
 	Tier Tier
 	// Planned means that a later phase of the roadmap will fix it. A baseline never records it.
 	Planned bool
+	// Weakens means that the hint offers a change after which atelier checks less, such as an ignore comment.
+	Weakens bool
 
 	// deferred is the work that [Diagnostic.Complete] still has to do, or nil.
 	deferred func(*Diagnostic)
@@ -131,6 +133,12 @@ func (d *Diagnostic) Help(format string, args ...any) *Diagnostic {
 	return d
 }
 
+// MayWeaken sets Weakens.
+func (d *Diagnostic) MayWeaken() *Diagnostic {
+	d.Weakens = true
+	return d
+}
+
 // See adds a related place.
 func (d *Diagnostic) See(file *source.File, span source.Span, message string) *Diagnostic {
 	return d.With(Related{File: file, Span: span, Message: message})
@@ -181,7 +189,7 @@ func (d *Diagnostic) DidYouMean(right string) *Diagnostic {
 }
 
 // IfShown postpones costly work, such as the search for "did you mean", until it is known that
-// somebody will read the finding. The function may extend the message, change the related places, and
+// somebody will read the finding. The function may extend the message, change the help and the related places, and
 // add a fix that isn't safe. Findings are counted without it, so it must change nothing else.
 func (d *Diagnostic) IfShown(complete func(*Diagnostic)) *Diagnostic {
 	d.deferred = complete

@@ -49,13 +49,14 @@ func Verify(f *Findings) Verification {
 		v.lostDomains()
 		if hidden := f.Corpus.HiddenRoadmaps(); len(hidden) > 0 {
 			v.add("the roadmap "+someOf(hidden)+", because it is in a hidden folder",
-				"name it in the setting “roadmap”, and its phase file in “phase”")
+				cmp.Or(check.AdoptAdvice(f.Corpus), "name it in the setting “roadmap”, and its phase file in “phase”"))
 		}
 	}
 	v.ownURLs()
 	v.uncheckedParts()
 	if skipped := SkippedSyntax(f.Corpus); skipped != "" {
-		v.add(skipped, "check them with that generator; to hide this line, list the files in the setting “exclude”")
+		v.add(skipped, "check them with that generator; to hide this line, list the files in the setting “exclude”"+
+			f.Corpus.Config.WeakeningNote())
 	}
 	if len(counts) > 0 {
 		v.out.Verified = "verified " + plaintext.List(counts, "and")
@@ -249,7 +250,7 @@ func (v *verifier) links() []string {
 		if hasMilestones {
 			cure = "add a Since to " + manifest + " for " + someOf(undated)
 		}
-		v.add("the direction of "+plaintext.Count(len(undated), "link"), cure)
+		v.add("the direction of "+plaintext.Count(len(undated), "link"), cmp.Or(check.AdoptAdvice(c), cure))
 		v.lacksSince = true
 	}
 	return []string{plaintext.Count(verified, "link") + " between domains"}
@@ -299,7 +300,8 @@ func (v *verifier) unlinkedNumbers() {
 	}
 	if count > 0 {
 		v.add(plaintext.Count(count, "number")+" without a known domain or phase, such as "+first,
-			"name a written domain before a principle, add a roadmap for a phase, or list the phrase in “notCitations”")
+			"name a written domain before a principle, add a roadmap for a phase, or list the phrase in “notCitations”"+
+				v.Corpus.Config.WeakeningNote())
 	}
 }
 

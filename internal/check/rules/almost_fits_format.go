@@ -33,7 +33,8 @@ func formatUnreadFile(p *check.Pass) {
 			Say("atelier doesn't read the manifest because %s", why).Help("stop ignoring the file"))
 	} else if !exists && len(misnamed) == 0 && name != config.Default().Manifest {
 		p.Report(diag.At(source.NewFile(config.FileName, nil), point(0), name).About(name).
-			Say("the setting “manifest” names “%s”, which doesn't exist", name).Help("correct or remove the setting"))
+			Say("the setting “manifest” names “%s”, which doesn't exist", name).
+			Help("correct or remove the setting").MayWeaken())
 	}
 }
 

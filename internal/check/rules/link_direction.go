@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
@@ -58,6 +59,7 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 // helpAcknowledge sets a help that offers a remedy, and the table that acknowledges some links instead.
 func helpAcknowledge(c *corpus.Corpus, d *diag.Diagnostic, remedy string, links ...corpus.Crossing) {
 	d.Help("%s. To allow a link, add this table to %s, with your reason", remedy, c.Config.FormerNamesFile())
+	d.MayWeaken()
 	d.Snippet = []string{"| From | To | Why |", "| --- | --- | --- |"}
 	for _, x := range links[:min(len(links), maxPlaces)] {
 		row := fmt.Sprintf("| `%s` | `%s` | |", x.From.Path, x.OwnerPath)
@@ -132,6 +134,7 @@ func mutualLinks(p *check.Pass) {
 			links[pair] = append(links[pair], x)
 		}
 	}
+	dating := sync.OnceValue(func() string { return cmp.Or(check.AdoptAdvice(c), howToDate(c)) })
 	for _, pair := range pairs {
 		there := links[pair]
 		back := links[domainPair{pair.to, pair.from}]
@@ -150,7 +153,7 @@ func mutualLinks(p *check.Pass) {
 		if from.File != nil && to.File != nil {
 			found.See(from.File, from.Span, "both documents have the same date: "+from.Text)
 		}
-		remedy := "remove the links in one direction. To say which domain is newer, " + howToDate(c)
+		remedy := "remove the links in one direction. To say which domain is newer, " + dating()
 		helpAcknowledge(c, found, remedy, there...)
 		p.Report(found)
 	}

@@ -55,7 +55,8 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference, mayBePlan bool) *diag
 	case ref.Link != nil && ref.Correction == strings.TrimSuffix(ref.Path, ".html")+".md":
 		d.Help("link to the file, because the URL of its page doesn't work on GitHub")
 	case strings.ContainsAny(written, "{$"):
-		d.Help("GitHub doesn't replace variables; correct the path, or add it to uncheckedLinks in atelier.yaml")
+		d.Help("GitHub doesn't replace variables; correct the path, or add it to uncheckedLinks in atelier.yaml").
+			MayWeaken()
 	case c.Manifest != nil && mayBeDocument && !strings.HasPrefix(ref.Path, "../"):
 		d.Help("correct the path, or list the document in the manifest as planned")
 	}

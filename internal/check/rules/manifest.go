@@ -77,30 +77,31 @@ func frontMatterMismatch(
 
 func manifestMissing(p *check.Pass) {
 	c := p.Corpus
-	domains := c.Domains
+	hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0
+	roadmapSuffices := c.HasRoadmap() && (hasOtherPurpose || ReadableManifest(c) != nil)
+	if len(c.Domains) == 0 || c.Config.Manifest == "" || roadmapSuffices {
+		return
+	}
 	m := c.ManifestDocument()
 	const consequence = "so atelier can't find every back-link"
 	const help = "list the documents or the domains, for example in a “| Path | Since |” table"
 	isDated := func(d *corpus.Document) bool { return d.Domain != nil && d.Row.Dated() && !d.Row.Unphased() }
-	hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0
 	switch {
-	case len(domains) == 0 || c.Config.Manifest == "":
-	case c.HasRoadmap() && (hasOtherPurpose || ReadableManifest(c) != nil): // the roadmap dates the domains
 	case m == nil:
-		first := cmp.Or(c.Core, domains[0].First)
+		first := cmp.Or(c.Core, c.Domains[0].First)
 		p.Report(diag.At(first.File, TitleSpan(first), c.Config.Manifest).About(c.Config.Manifest).
 			Say("the corpus has no %s, %s", c.Config.Manifest, consequence).
-			Help("create the file, and " + help))
+			Help("%s", cmp.Or(check.AdoptAdvice(c), "create the file, and "+help)))
 	case ReadableManifest(c) == nil:
 		found := diag.At(m.File, TitleSpan(m), m.Path).About(m.Path)
 		if !hasOtherPurpose {
 			found.Severity = diag.Error
 		}
 		p.Report(found.Say("%s lists no documents, %s", m.Path, consequence).Help(help))
-	case len(domains) > 1 && !slices.ContainsFunc(c.Documents, isDated):
+	case len(c.Domains) > 1 && !slices.ContainsFunc(c.Documents, isDated):
 		p.Report(diag.At(m.File, TitleSpan(m), "Since").InfoIf(true).
 			Say("%s has no milestones for the domains, %s", m.Path, consequence).
-			Help("add a “Since” column with values such as “v0.4” or “v0.4 P2”"))
+			Help("%s", cmp.Or(check.AdoptAdvice(c), "add a “Since” column with values such as “v0.4” or “v0.4 P2”")))
 	}
 }
 

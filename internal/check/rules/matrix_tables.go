@@ -19,7 +19,7 @@ func unreadTraces(p *check.Pass) {
 			continue
 		}
 		d := t.Document
-		found := diag.At(d.File, t.Head, "").About(d.Path).
+		found := diag.At(d.File, t.Head, "").About(d.Path).MayWeaken().
 			Say("atelier can't read the traces in this table").
 			Help("write one row per principle in this form, below a heading that names its domain; " +
 				"or keep the table unverified with “<!-- atelier:ignore format/unread-text: REASON -->”")

@@ -235,7 +235,7 @@ func isSeparateTree(c *corpus.Corpus, dir string) bool {
 }
 
 func strayPrinciples(c *corpus.Corpus, name string) *diag.Diagnostic {
-	return diag.At(source.NewFile(name, nil), point(0), name).
+	return diag.At(source.NewFile(name, nil), point(0), name).MayWeaken().
 		Say("atelier doesn't check the principles in this file because it isn't in any collection (%s)",
 			strings.Join(c.Config.Collections, ", ")).
 		Help("move its folder into a collection, or add “%s” to “collections” in atelier.yaml",

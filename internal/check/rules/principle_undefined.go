@@ -48,6 +48,7 @@ func (b *definitionSet) undefined(ref *corpus.Reference) *diag.Diagnostic {
 	mayBeText := !ref.IsQualified() && !slices.Contains(citingRoles, ref.Role)
 	if mayBeText || ref.Role == corpus.InHeading { // such as "P12 Files"
 		d.Hint += orNotCitation
+		d.MayWeaken()
 	}
 	if mayBeText && !ref.From.CitesPrinciples() {
 		d.Severity = diag.Warning
@@ -75,7 +76,7 @@ func referenceUnknownNumber(p *check.Pass, d *corpus.Document) {
 	for _, n := range d.UnlinkedNumbers() {
 		if n.Compared {
 			p.Report(diag.At(d.File, n.Span, n.Text).Say("%s matches no principle and no phase", n.Text).
-				Help("correct the number" + orNotCitation))
+				Help("correct the number" + orNotCitation).MayWeaken())
 		}
 	}
 }

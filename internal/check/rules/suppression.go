@@ -61,6 +61,7 @@ func malformedIgnore(p *check.Pass, d *corpus.Document, ig *parse.Ignore) *diag.
 		found.Span = ig.Span
 		found.Message = fmt.Sprintf("this comment ignores “%s” without a reason, so it has no effect", ig.Rule)
 		found.Hint = "add the reason after a colon: <!-- atelier:ignore " + ig.Rule + ": reason -->"
+		found.MayWeaken()
 	case p.Known(ig.Rule):
 		return nil
 	default:

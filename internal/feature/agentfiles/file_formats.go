@@ -116,6 +116,8 @@ type renderer struct {
 	detached bool
 	// editable means that the project has the corpus, and the corpus has domains.
 	editable bool
+	// weakeningNote follows advice that makes atelier check less.
+	weakeningNote string
 
 	files    []file
 	warnings []string
@@ -126,6 +128,7 @@ func newRenderer(c *corpus.Corpus, state State) *renderer {
 	r := &renderer{rules: review.NewRuleSet(c).All(), detached: state.External && state.Corpus == ""}
 	r.editable = !r.detached && len(c.Domains) > 0
 	r.background = listBackground(c)
+	r.weakeningNote = c.Config.WeakeningNote()
 	if state.Corpus != "" {
 		r.folder = state.Corpus + "/"
 	}
@@ -224,7 +227,7 @@ func (r *renderer) copilot() {
 	}
 	if always > maxCopilotRules {
 		r.warn("Copilot loads %d principles for every change, but GitHub advises starting with at most %d; "+
-			"limit them to some files with “paths”", always, maxCopilotRules)
+			"limit them to some files with “paths”%s", always, maxCopilotRules, r.weakeningNote)
 	}
 }
 

@@ -240,6 +240,45 @@ func (r *revision) dates() *watchedList {
 	return list
 }
 
+// backdatedDomains lists the new domains that claim to be from finished work, because older documents may link to them.
+func (r *revision) backdatedDomains(before *corpus.Corpus) *watchedList {
+	list := &watchedList{added: "dates the new domain %s"}
+	for _, d := range matchDocuments(before, r.corpus).added {
+		if d.Kind != corpus.KindFirstPrinciples || r.domains[r.corpus.DomainKey(d.Domain)] != nil {
+			continue
+		}
+		date := r.corpus.DateOf(d.Path)
+		if date.Phase != nil { // the date leaves out the phase of the earliest milestone
+			date.Since = date.Phase.Place
+			date.Text = date.Phase.ID
+		}
+		if (date.Phase != nil || date.Source == corpus.FromManifest) && isFinished(before.RoadmapPhases(), date.Since) {
+			text := rules.InQuotes(d.Domain.Name) + " to " + date.Text + ", which is already complete"
+			list.add(d.Path, text, diag.At(date.File, date.Span, ""))
+		}
+	}
+	return list
+}
+
+// isFinished reports whether a phase is complete, or all phases of a milestone. If the roadmap doesn't have it, it is
+// finished once a later phase is complete.
+func isFinished(phases []*corpus.RoadmapPhase, since corpus.Since) bool {
+	var matches, isOpen, isOvertaken bool
+	for _, p := range phases {
+		isComplete := p.Status == corpus.StatusComplete
+		if since.Before(p.Place) {
+			isOvertaken = isOvertaken || isComplete
+		} else if !p.Place.Before(since) {
+			matches = true
+			isOpen = isOpen || !isComplete
+		}
+	}
+	if matches {
+		return !isOpen
+	}
+	return isOvertaken
+}
+
 // acknowledgedLinks lists the links that may go in either direction.
 func (r *revision) acknowledgedLinks() *watchedList {
 	list := &watchedList{added: "acknowledges the link %s"}

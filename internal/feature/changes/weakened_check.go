@@ -43,13 +43,17 @@ func changeWeakenedCheck(p *check.Pass) {
 	base, current := revisionsOf(p)
 	before := describeChecks(base)
 	after := describeChecks(current)
+	after["backdated domains"] = current.backdatedDomains(base.corpus)
+	help := "undo this, or ask a reviewer to confirm it, because atelier may now check less"
+	if base.corpus.Config.WeakeningNote() != "" {
+		help = "undo this, because atelier may now check less. If you want the change, ask an administrator to merge it"
+	}
 	names := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		for _, found := range differences(before[name], after[name]) {
 			found.Group = name
-			found.Help("undo this, or ask a reviewer to confirm it, because atelier may now check less")
-			p.Report(found)
+			p.Report(found.Help("%s", help))
 		}
 	}
 }

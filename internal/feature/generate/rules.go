@@ -50,7 +50,7 @@ func generatedStale(p *check.Pass) {
 	for _, b := range sharedBlocks.Get(p).review {
 		if b.ShouldRewrite() {
 			rows := b.Differences()
-			found := staleAt(b, rows[0])
+			found := offerFix(p, staleAt(b, rows[0]), Checklists)
 			for _, row := range rows {
 				found.Covers(found.File, row.Span, cmp.Or(row.Want, row.Have), staleAt(b, row).Message)
 			}
@@ -88,15 +88,13 @@ func staleAgentFiles(p *check.Pass) {
 			Say("the agent file %s is %s", change.Path, problem).Help("run atelier agents sync")
 		if onlyEdits {
 			rewritten := source.NewFile(change.Path, change.New)
-			d.Help(staleCure).Correct("rewrite the block", source.Span{End: len(file.Text)}, rewritten.Text)
+			d.Help("run %s", p.FixCommand()).
+				Correct("rewrite the block", source.Span{End: len(file.Text)}, rewritten.Text)
 		}
 		d.Group = "agent files"
 		p.Report(d)
 	}
 }
-
-// staleCure updates all blocks, whichever command wrote them.
-const staleCure = "run atelier check --fix"
 
 // staleAt returns the finding for an outdated row of a block.
 func staleAt(b *genblock.Block, row genblock.Difference) *diag.Diagnostic {
@@ -111,7 +109,18 @@ func staleAt(b *genblock.Block, row genblock.Difference) *diag.Diagnostic {
 		message = "the row “" + have + "” no longer belongs in it"
 	}
 	return diag.At(b.Document.File, row.Span, b.Name).About(".").Say("the block “%s” is outdated: %s", b.Name, message).
-		Help(staleCure).Correct("rewrite the block", b.Span, b.Want)
+		Correct("rewrite the block", b.Span, b.Want)
+}
+
+// offerFix sets the help for an outdated block. --fix updates all blocks, whichever command wrote them, but the
+// check takes the fix away while other errors may affect the block.
+func offerFix(p *check.Pass, found *diag.Diagnostic, g *Generator) *diag.Diagnostic {
+	cure := "run " + p.FixCommand()
+	return found.Help("%s", cure).IfShown(func(d *diag.Diagnostic) {
+		if d.Fix == nil || !d.Fix.Safe {
+			d.Hint = strings.Replace(d.Hint, cure, "run "+g.Command, 1)
+		}
+	})
 }
 
 var linkDestination = regexp.MustCompile(`\]\([^()\s]*\)`)
@@ -156,7 +165,7 @@ func staleRows(p *check.Pass, b *genblock.Block) {
 	phase := addingPhase(p.Corpus, b, rows, domains)
 	for _, row := range rows {
 		name := firstCell(row)
-		d := staleAt(b, row)
+		d := offerFix(p, staleAt(b, row), Matrix)
 		d.Target = b.Name + " " + name
 		d.Group = b.Name + " of " + b.Document.Path
 		// A row depends only on its domain. Without a core document, a row of the coverage depends on all

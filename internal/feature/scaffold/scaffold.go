@@ -145,7 +145,7 @@ func checkTitles(titles []string) error {
 	return nil
 }
 
-// StrictConfig is the atelier.yaml of a new corpus. It requires the optional parts of the format.
+// StrictConfig has the settings with which a new corpus requires the optional parts of the format.
 //
 //go:embed templates/atelier.yaml
 var StrictConfig string
@@ -154,7 +154,7 @@ var StrictConfig string
 func Corpus(fsys fs.FS) ([]source.Change, error) {
 	files := draftCorpus()
 	if _, err := fs.Lstat(fsys, config.FileName); errors.Is(err, fs.ErrNotExist) {
-		files = append(files, source.Change{Path: config.FileName, New: []byte(StrictConfig)})
+		files = append(files, source.Change{Path: config.FileName, New: config.AddStrictSeverity([]byte(StrictConfig))})
 	}
 	if _, err := fs.Lstat(fsys, ".gitignore"); errors.Is(err, fs.ErrNotExist) {
 		files = append(files, source.Change{Path: ".gitignore", New: []byte("/_site/\n")})

@@ -25,9 +25,9 @@ func newAdopt(a *app) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "adopt",
 		Short: "Set up atelier for documents that you already have",
-		Long: `Reads your Markdown files, writes an atelier.yaml if you need one, and records
-the current errors and warnings in a baseline. After that, "atelier check" fails
-only for new mistakes.
+		Long: `Reads your Markdown files, and records the current errors and warnings in a
+baseline. After that, "atelier check" fails only for new mistakes. It also adds
+a setting to atelier.yaml that stops pull requests that make atelier check less.
 
 This command also adds _site to .gitignore. It never changes a document.`,
 		Example: `  atelier adopt

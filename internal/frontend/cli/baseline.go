@@ -82,6 +82,9 @@ func (o *baselineOptions) runWrite(ctx context.Context, _ []string) error {
 		update.Path = o.file
 		update.Old = old
 	}
+	if note := s.Corpus().Config.WeakeningNote(); note != "" && update.Findings > 0 {
+		o.note("a new entry in the baseline hides a finding%s", note)
+	}
 	return o.save(ctx, s, update)
 }
 

@@ -31,7 +31,8 @@ func newInit(a *app) *cobra.Command {
 		Long: `Creates the files of a new corpus: eight core principles to adapt, a manifest
 that lists your documents, and registers of anti-patterns and decisions. If one
 of the files exists, init stops and writes nothing. Unless you have settings, it
-also writes an atelier.yaml that requires the optional parts of the format.
+also writes an atelier.yaml. That file requires the optional parts of the
+format, and stops pull requests that make atelier check less.
 
 With --ci, init writes only a file that runs "atelier check" in CI. That job
 builds the commit that this atelier was built from, or downloads its release.`,

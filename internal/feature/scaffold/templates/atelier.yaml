@@ -1,5 +1,6 @@
-# Require the parts of the format that are optional by default. To relax a check rule, remove its line.
 severity:
+  # Require the parts of the format that are optional by default. To relax a
+  # check rule, remove its line.
   derivation/empty-section: error
   derivation/missing-header: error
   derivation/unused-principle: warning
