@@ -20,8 +20,10 @@ import (
 //	weight(w, d) = max(0, ln((p(w, d) + smoothing) / (p(w) + smoothing)))
 //	score(d)     = sum of (1 + ln n(w)) * weight(w, d) over the words of the change
 //
-// p(w, d) is the share of w among the words of d, and p(w) is its share in all ranked domains together. n(w) is the
-// number of changed lines with w. A score says nothing on its own, so never show it or compare it with a threshold.
+// p(w, d) is the share of w among the words of d. p(w) is the mean of these shares over all ranked domains, each
+// weighted by the square root of its number of words. With its full size, a long domain would be the mean, and would
+// never stand out. n(w) is the number of changed lines with w. A score says nothing on its own, so never show it or
+// compare it with a threshold.
 
 const smoothing = 0.0001
 
@@ -36,9 +38,10 @@ func rankDomains(domains []*Domain, lines []string) {
 	all := vocabulary{counts: map[string]float64{}}
 	vocabularies := xslices.Map(domains, func(d *Domain) vocabulary { return vocabularyOf(d.Domain) })
 	for _, own := range vocabularies {
-		all.total += own.total
+		weight := math.Sqrt(own.total)
+		all.total += weight
 		for word, count := range own.counts {
-			all.counts[word] += count
+			all.counts[word] += weight * count / own.total
 		}
 	}
 	scores := map[*Domain]float64{}
