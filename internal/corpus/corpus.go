@@ -59,6 +59,7 @@ type Corpus struct {
 
 	otherCores []*Document          // see [Corpus.OtherCores]
 	inverse    func() *reverseIndex // of Documents
+	languages  func() languageIndex // [Corpus.findLanguages]
 	keptDates  map[string]Date      // see [Corpus.WithDates]
 	nameIndex
 	fileIndex

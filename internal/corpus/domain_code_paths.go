@@ -21,12 +21,16 @@ func (d *Document) DeclaredPaths() (globs []string) {
 }
 
 // Scope returns the globs of the code that a domain applies to. Without any, it applies to all source files.
-// The setting "paths" takes precedence over the front matter.
+// The setting "paths" takes precedence over the front matter. Without either, a language has the patterns of its files.
 func (c *Corpus) Scope(d *Domain) []string {
 	if globs := c.ConfiguredPaths(d); len(globs) > 0 {
 		return globs
 	}
-	return xslices.Filter(d.First.DeclaredPaths(), func(glob string) bool { return config.GlobProblem(glob) == "" })
+	globs := xslices.Filter(d.First.DeclaredPaths(), func(glob string) bool { return config.GlobProblem(glob) == "" })
+	if len(globs) == 0 && d.IsLanguage() {
+		return c.LanguageOf(d.First).Patterns
+	}
+	return globs
 }
 
 // ConfiguredPaths returns the globs that the setting "paths" maps to a domain.

@@ -9,6 +9,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/git"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/repourl"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/xslices"
@@ -154,10 +155,7 @@ func (s *Snapshot) checkBase(ctx context.Context, rev string) (*check.Base, erro
 			err)
 		sel = s.corpus.Selection().AtRevision(git.OwnPaths(tree))
 	}
-	base := &check.Base{Flags: " --since " + rev + w.RootFlag()}
-	if w.options.ConfigFile != "" {
-		base.Flags += " --config " + w.options.ConfigFile
-	}
+	base := &check.Base{Flags: " --since " + plaintext.ShellWord(rev) + w.Flags()}
 	content, err = read(w.options.BaselineFile, check.BaselineFile)
 	if err != nil {
 		return nil, err

@@ -13,6 +13,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/fuzzy"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/safefs"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/filetree"
@@ -23,11 +24,19 @@ func RootFlag(dir string) string {
 	if filepath.Clean(dir) == "." {
 		return ""
 	}
-	return " -C " + dir
+	return " -C " + plaintext.ShellWord(filepath.ToSlash(dir))
 }
 
 // RootFlag is like the function [RootFlag], for [Options.Dir].
 func (w *Workspace) RootFlag() string { return RootFlag(w.options.Dir) }
+
+// Flags returns the flags that open the same corpus with the same settings, each after a space.
+func (w *Workspace) Flags() string {
+	if w.options.ConfigFile == "" {
+		return w.RootFlag()
+	}
+	return w.RootFlag() + " --config " + plaintext.ShellWord(filepath.ToSlash(w.options.ConfigFile))
+}
 
 // DisplayPath converts a path from the root into a path from the current folder.
 func (w *Workspace) DisplayPath(name string) string {

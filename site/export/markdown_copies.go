@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/review"
 	"atelier/site/catalog"
@@ -62,7 +63,7 @@ func (s *exporter) checklistText(w io.Writer) error {
 	url := s.Routes.Indexes.Checklists
 	list := review.Export{
 		Checklist: s.Checklist(),
-		Link: func(p *corpus.Principle) string {
+		Link: func(_ *corpus.Document, p *corpus.Principle) string { // without a change, it links only to principles
 			return routes.Relative(url, routes.MarkdownURL(routes.PrinciplePage(p)), "")
 		},
 		ViolationLink: func(v *review.Violation) string { return s.ViolationLink(url, &v.Row) },
@@ -84,7 +85,8 @@ func (s *exporter) principleText(p *corpus.Principle) string {
 	if violations := s.ViolationsOf(p); len(violations) > 0 {
 		b.WriteString("\n## What breaks it\n\n")
 		for _, v := range violations {
-			fmt.Fprintf(&b, "- %s (`%s`)\n", v.Text, v.Document.Path)
+			paths := xslices.Map(v.Rows, func(r *review.Row) string { return r.Document.Path })
+			fmt.Fprintf(&b, "- %s (`%s`)\n", v.Text, strings.Join(paths, "`, `"))
 		}
 	}
 	if sections := s.Corpus.SectionsOf(p); len(sections) > 0 {

@@ -116,3 +116,19 @@ func FuzzBuild(f *testing.F) {
 		DeadEntries(c)
 	})
 }
+
+func TestGuidesAreBelowTheirLanguage(t *testing.T) {
+	all := map[string]string{"languages/rust/first-principles.md": "# Rust\n\n### P1. Owners\n\nName one.\n"}
+	for name := range strings.FieldsSeq("go go-types go-testing rs-ownership ts-types typescript/errors zork") {
+		all["languages/"+name+".md"] = "# Guide\n"
+	}
+	c, err := corpus.Load(t.Context(), corpustest.FS(all), config.Default())
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "Languages(languages/go(languages/go-testing, languages/go-types), Rust(languages/rs-ownership), " +
+		"Typescript(languages/typescript/errors, languages/ts-types), languages/zork)"
+	if got := describe(Build(c, routes.Assign(c)).Root.Children[0]); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}

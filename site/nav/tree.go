@@ -211,5 +211,35 @@ func (b *builder) placeRest(folder string) (nodes []*Node) {
 		b.attach(n, b.corpus.Document(name))
 		nodes = appendNode(nodes, n)
 	}
-	return nodes
+	return b.nestGuides(folder, nodes)
+}
+
+// nestGuides puts the guides that are next to their language below it, as languages/go-types.md below languages/go.md.
+// If the language's own page isn't among the nodes, a section takes its place.
+func (b *builder) nestGuides(folder string, nodes []*Node) (top []*Node) {
+	parents := map[*corpus.Language]*Node{}
+	languageOf := func(n *Node) *corpus.Language {
+		if d := n.First().Document; d != nil && b.corpus.CollectionOf(d) == folder {
+			return b.corpus.LanguageOf(d)
+		}
+		return nil
+	}
+	for _, n := range nodes {
+		if l := languageOf(n); l != nil && parents[l] == nil && b.corpus.GuideName(n.First().Document) == l.Name {
+			parents[l] = n
+		}
+	}
+	for _, n := range nodes {
+		l := languageOf(n)
+		if l == nil || parents[l] == n {
+			top = append(top, n)
+			continue
+		}
+		if parents[l] == nil {
+			parents[l] = &Node{Label: l.Title}
+			top = append(top, parents[l])
+		}
+		parents[l].Children = append(parents[l].Children, n)
+	}
+	return top
 }

@@ -118,7 +118,7 @@ func (s *builder) newCheck(v *reviewPage, title template.HTML, mistakes review.M
 		out.Violations = append(out.Violations, checkViolation{
 			ID:     violation.ID,
 			Source: s.checkSource(violation.Document, violation.Start),
-			Text:   s.linkedViolation(&violation.Row, v.url),
+			Text:   s.linkedViolation(&violation.Row, v.url) + markup.Text(violation.FromGuides()),
 		})
 	}
 	return out

@@ -25,11 +25,14 @@ func (s *builder) collectionsSide(url string) *side {
 	return &side{Title: collections[0].Title, Links: collections[0].Entries, Collections: collections[1:]}
 }
 
-// guideTiles links to the guides that belong to no domain, by collection. A folder of guides is one entry.
+// guideTiles links to the guides that belong to no domain, by collection. A language or a folder is one entry.
 func (s *builder) guideTiles(url string) groups[row] {
 	var collections groups[row]
 	seen := map[string]bool{}
 	for _, d := range s.Corpus.Guides() {
+		if l := s.Corpus.LanguageOf(d); l != nil && (l.Domain != nil || d != l.Guides[0]) {
+			continue
+		}
 		collection := s.Corpus.CollectionOf(d)
 		start, name := s.startOfGuides(d)
 		node := s.Navigation().Node(start)

@@ -10,7 +10,6 @@ import (
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
-	"atelier/internal/feature/matrix"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
 	"atelier/site/markdown"
@@ -155,7 +154,7 @@ func (s *builder) homeChain() *chain {
 // makesBetterChain reports whether a principle has a reason, and more sections than the best one so far. Both may
 // be nil.
 func (s *plan) makesBetterChain(p, best *corpus.Principle) bool {
-	if p == nil || len(p.CoreNumbers()) == 0 || matrix.IsLanguage(p.Domain) {
+	if p == nil || len(p.CoreNumbers()) == 0 || p.Domain.IsLanguage() {
 		return false
 	}
 	return len(s.Corpus.SectionsOf(p)) > len(s.Corpus.SectionsOf(best))
@@ -281,7 +280,7 @@ func (s *builder) withGuides(groups []homeGroup) []homeGroup {
 func (s *builder) domainGroups(domains homeGroup, all []*corpus.Domain, url string) []homeGroup {
 	languages := homeGroup{Title: "Languages"}
 	for _, d := range all {
-		if matrix.IsLanguage(d) {
+		if d.IsLanguage() {
 			languages.Rows = append(languages.Rows, s.domainRow(d, url))
 		} else {
 			domains.Rows = append(domains.Rows, s.domainRow(d, url))

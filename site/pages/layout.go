@@ -339,7 +339,11 @@ func (s *builder) domainSide(d *corpus.Domain, url string, withPrinciples bool) 
 	if s.index.Domains != "" {
 		out.Up = &row{Text: "All domains", URL: routes.Relative(url, s.index.Domains, "")}
 	}
-	for _, doc := range nearby(d.Documents, func(doc *corpus.Document) bool { return s.DocumentURL(doc) == url }) {
+	documents := d.Documents
+	if l := s.Corpus.LanguageOf(d.First); l != nil {
+		documents = slices.Concat(documents, l.Guides)
+	}
+	for _, doc := range nearby(documents, func(doc *corpus.Document) bool { return s.DocumentURL(doc) == url }) {
 		link := row{Text: s.titleFrom(doc, d), URL: s.documentLink(url, doc), Current: s.DocumentURL(doc) == url}
 		out.Links = append(out.Links, link)
 	}

@@ -94,7 +94,7 @@ func (s *builder) remainingGrids(page string) template.HTML {
 	var w markup.Writer
 	columns := s.columns(page)
 	for _, d := range s.Corpus.Domains {
-		if matrix.IsLanguage(d) || d.HasMatrixRows() {
+		if d.IsLanguage() || d.HasMatrixRows() {
 			continue
 		}
 		var g group[matrixRule]

@@ -23,7 +23,7 @@ type gatheredPage struct {
 
 // generated renders a generated block from the model, so that it has links and accessible table headers.
 func (s *builder) generated(name, page string) template.HTML {
-	domains := slices.DeleteFunc(slices.Clone(s.Corpus.Domains), matrix.IsLanguage)
+	domains := slices.DeleteFunc(slices.Clone(s.Corpus.Domains), (*corpus.Domain).IsLanguage)
 	switch name {
 	case matrix.Principles:
 		if routes.SplitsIndexPages(s.Corpus) { // the page of each domain has its rules
@@ -39,7 +39,7 @@ func (s *builder) generated(name, page string) template.HTML {
 		return s.execute("coverage", table)
 	case matrix.Languages:
 		guides := matrix.GuideLanguages(s.Corpus)
-		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.Domains, matrix.IsLanguage), guides...))
+		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.Domains, (*corpus.Domain).IsLanguage), guides...))
 		if len(guides) > 0 {
 			table.Note = "For a language that has only guides, the row counts the principles that they cite."
 		}
@@ -121,7 +121,7 @@ func (s *builder) navigateMatrix(f *frame) {
 		return
 	}
 	for _, d := range s.Corpus.Domains {
-		if !matrix.IsLanguage(d) && !d.HasMatrixRows() {
+		if !d.IsLanguage() && !d.HasMatrixRows() {
 			anchor := "#A-in-" + routes.DomainSlug(s.Corpus, d)
 			f.Contents = append(f.Contents, row{Text: catalog.DomainTitle(d), URL: anchor})
 		}
@@ -165,7 +165,7 @@ func (s *builder) matrixTable(page string) matrixTable {
 	t := matrixTable{Columns: s.columns(page)}
 	languages := 0
 	for _, d := range s.Corpus.Domains {
-		if matrix.IsLanguage(d) {
+		if d.IsLanguage() {
 			languages += len(d.Principles)
 			continue
 		}

@@ -3,6 +3,7 @@ package plaintext
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -81,4 +82,15 @@ func HasAlphanumeric(text string) bool {
 	return strings.ContainsFunc(text, func(r rune) bool {
 		return (unicode.IsLetter(r) || unicode.IsDigit(r)) && !unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r)
 	})
+}
+
+// shellSafe matches a word that a shell reads as it is.
+var shellSafe = regexp.MustCompile(`^[\pL\pN_./:@+-]+$`)
+
+// ShellWord returns a text as one word of a POSIX shell, for a command that people copy.
+func ShellWord(text string) string {
+	if shellSafe.MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }

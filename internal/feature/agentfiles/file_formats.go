@@ -173,11 +173,17 @@ var skillTemplate string
 // skill adds a review skill with an index and pointers, and the files that it refers to. The text of the rules
 // stays out of the skill, because [disableDirectives] would have to change their code.
 func (r *renderer) skill(name string) {
-	data := struct{ Index, Background, Folder, Example string }{
+	data := struct{ Index, Background, Folder, Example, Command string }{
 		Index:  strings.TrimSpace(r.rules.Index()),
 		Folder: path.Dir(sharedLayout.glob),
 	}
 	data.Background = r.backgroundList(name)
+	if !r.detached {
+		data.Command = "atelier review export --domain NAME"
+		if r.folder != "" {
+			data.Command += " -C " + plaintext.ShellWord(path.Clean(r.folder))
+		}
+	}
 	r.domains(sharedLayout)
 	if !r.rules.IsShort() {
 		data.Example = r.examplePicks()

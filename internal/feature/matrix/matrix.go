@@ -105,62 +105,32 @@ func Totals(c *corpus.Corpus) string {
 	return totals
 }
 
-// IsLanguage reports whether a domain belongs to the languages, which have a
-// table of their own and no rows in the principles matrix.
-func IsLanguage(d *corpus.Domain) bool { return d.Collection == languagesFolder }
-
-const languagesFolder = "languages"
-
 // GuideLanguages returns a stand-in domain for each language that has only guides. Its principles are those that the
 // guides cite. Only the site counts them, because any edit of a guide could outdate the counts in a file.
 func GuideLanguages(c *corpus.Corpus) []*corpus.Domain {
 	var out []*corpus.Domain
-	byName := map[string]*corpus.Domain{}
-	for _, d := range collection(c, true) {
-		byName[d.Name] = &corpus.Domain{} // it has a row already
-	}
-	type citation struct {
-		language  string
-		principle *corpus.Principle
-	}
-	seen := map[citation]bool{}
-	for _, guide := range c.Guides() {
-		if c.CollectionOf(guide) != languagesFolder {
+	for _, l := range c.Languages() {
+		if l.Domain != nil {
 			continue
 		}
-		first := baseGuide(c, guide)
-		name := c.GuideName(first)
-		if byName[name] == nil {
-			byName[name] = &corpus.Domain{Name: name, Short: name, First: first}
-			out = append(out, byName[name])
-		}
-		d := byName[name]
-		d.Documents = append(d.Documents, guide)
-		for _, ref := range guide.References {
-			if p := ref.Principle; p != nil && !seen[citation{name, p}] {
-				seen[citation{name, p}] = true
-				d.Principles = append(d.Principles, p)
+		d := &corpus.Domain{Name: l.Name, Short: l.Name, First: l.Guides[0], Documents: l.Guides}
+		seen := map[*corpus.Principle]bool{}
+		for _, guide := range l.Guides {
+			for _, ref := range guide.References {
+				if p := ref.Principle; p != nil && !seen[p] {
+					seen[p] = true
+					d.Principles = append(d.Principles, p)
+				}
 			}
 		}
+		out = append(out, d)
 	}
 	return out
 }
 
-// baseGuide returns the guide of a language that another one derives from, such as languages/go.md for
-// languages/go-testing.md. If there is none, it returns that other guide.
-func baseGuide(c *corpus.Corpus, guide *corpus.Document) *corpus.Document {
-	if guide.Header != nil && guide.Header.Base != nil {
-		base := c.Document(corpus.DocumentPath(guide.Header.Base.Path))
-		if base != nil && base.Kind == corpus.KindGuide && c.CollectionOf(base) == languagesFolder {
-			return base
-		}
-	}
-	return guide
-}
-
 // collection returns either the languages or the other domains.
 func collection(c *corpus.Corpus, language bool) []*corpus.Domain {
-	return xslices.Filter(c.Domains, func(d *corpus.Domain) bool { return IsLanguage(d) == language })
+	return xslices.Filter(c.Domains, func(d *corpus.Domain) bool { return d.IsLanguage() == language })
 }
 
 // A Column is a core principle. Its title may be "".
@@ -251,7 +221,7 @@ func principles(c *corpus.Corpus, path string) string {
 // PrincipleCell returns the first cell of a principle's row in the file at a path: a link with its id and title.
 func PrincipleCell(p *corpus.Principle, path string) string {
 	link := review.FileLinks(genblock.RootFrom(path))
-	return "[" + parse.Escape(p.ID()+" "+p.Title) + "](" + link(p) + ")"
+	return "[" + parse.Escape(p.ID()+" "+p.Title) + "](" + link.Of(p) + ")"
 }
 
 // TraceCells returns the two cells of a trace row after the principle, such as "C1, C2 | The reason".

@@ -9,6 +9,7 @@ import (
 	"atelier/internal/base/config"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
+	"atelier/internal/corpus"
 )
 
 // A Change is a set of changed files, with their changed lines if these are known.
@@ -61,8 +62,8 @@ func (c *Change) filesIn(globs []string) []string {
 	return append(matching(c.written, globs), matching(c.skipped, xslices.Filter(globs, isSkipped))...)
 }
 
-// arrange orders the domains that apply to a change, and marks those that aren't open as General. The domains with
-// paths come first. The core has no principles to suggest, so it comes last.
+// arrange orders the domains that apply to a change: the suggested ones, those with paths, and the rest. If the rest
+// is too much to read, it is General. The core has no principles to suggest, so it comes last.
 func (c *Change) arrange(domains []*Domain) []*Domain {
 	var byPaths, byWords, last []*Domain
 	for _, d := range domains {
@@ -76,32 +77,45 @@ func (c *Change) arrange(domains []*Domain) []*Domain {
 		}
 	}
 	rankDomains(byWords, c.lines)
-	for i, d := range slices.Concat(byWords, last) {
-		if len(byWords) > maxSuggested && (i >= maxSuggested || len(d.Words) == 0) {
-			d.General = true
-			d.Words = nil
-		}
+	suggested := min(maxSuggested, len(xslices.Filter(byWords, func(d *Domain) bool { return len(d.Words) > 0 })))
+	rest := slices.Concat(byWords[suggested:], last)
+	for _, d := range rest {
+		d.General = len(byWords) > maxSuggested
+		d.Words = nil
 	}
-	return slices.Concat(byPaths, byWords, last)
+	return slices.Concat(byWords[:suggested], byPaths, rest)
 }
 
-// reason returns a line of Markdown that says why a change has the domain, or "" without a change.
-func (d *Domain) reason() string {
+// guideLanguages returns the languages of the changed files that have only guides.
+func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
+	for _, l := range in.Languages() {
+		if l.Domain != nil || l.Patterns == nil {
+			continue
+		}
+		if files := c.filesIn(l.Patterns); len(files) > 0 {
+			languages = append(languages, Language{l, files})
+		}
+	}
+	return languages
+}
+
+// reason returns a line that says why a change has the domain, or "" without a change. code formats a path.
+func (d *Domain) reason(code func(string) string) string {
 	switch {
 	case d.Files == nil:
 		return ""
 	case len(d.Paths) > 0:
-		return "Applies to " + someFiles(d.Files) + "."
+		return "Applies to " + someFiles(d.Files, code) + "."
 	case len(d.Words) > 0:
 		return "A suggestion, from words in the change: " + plaintext.Shorten(strings.Join(d.Words, ", "), 100) + "."
 	}
 	return "Applies to all code."
 }
 
-// someFiles lists the first of some paths in Markdown, and counts the others.
-func someFiles(paths []string) string {
+// someFiles lists the first of some paths, and counts the others. code formats a path.
+func someFiles(paths []string, code func(string) string) string {
 	names := xslices.Map(paths[:min(len(paths), maxReasons)], func(name string) string {
-		return codeSpan(plaintext.Shorten(name, longLine))
+		return code(plaintext.Shorten(name, longLine))
 	})
 	if others := len(paths) - len(names); others > 0 {
 		names = append(names, fmt.Sprint(others, " more"))
@@ -109,7 +123,7 @@ func someFiles(paths []string) string {
 	return plaintext.List(names, "and")
 }
 
-// Notes returns sentences in Markdown that say which changed files and which violations the checklist leaves out.
+// Notes returns sentences in Markdown that say which changed files the checklist leaves out.
 func (l *Checklist) Notes() (notes []string) {
 	if l.Change == nil {
 		return nil
@@ -120,17 +134,18 @@ func (l *Checklist) Notes() (notes []string) {
 			covered[name] = true
 		}
 	}
+	for _, language := range l.Languages {
+		for _, name := range language.Files {
+			covered[name] = true
+		}
+	}
 	isLeftOut := func(name string) bool { return !covered[name] }
 	if files := xslices.Filter(l.Change.skipped, isLeftOut); len(files) > 0 {
 		notes = append(notes, fmt.Sprintf("Skipped %s as generated, vendored, or locked: %s.",
-			plaintext.Count(len(files), "file"), someFiles(files)))
+			plaintext.Count(len(files), "file"), someFiles(files, codeSpan)))
 	}
 	if files := xslices.Filter(l.Change.written, isLeftOut); len(files) > 0 {
-		notes = append(notes, "No domain here applies to "+someFiles(files)+".")
-	}
-	if general := xslices.Filter(l.Domains, func(d *Domain) bool { return d.General }); len(general) > 0 {
-		notes = append(notes, "This list leaves out the violations of "+plaintext.Count(len(general), "domain")+
-			" for all code. To see them, add `--domain NAME`.")
+		notes = append(notes, "No domain here applies to "+someFiles(files, codeSpan)+".")
 	}
 	return notes
 }

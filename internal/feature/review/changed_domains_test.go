@@ -2,9 +2,12 @@ package review
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/xslices"
@@ -44,50 +47,184 @@ func forChange(t *testing.T, rules *RuleSet, path string, lines ...string) *Chec
 	return list
 }
 
+func keys(domains []*Domain) string {
+	return strings.Join(xslices.Map(domains, func(d *Domain) string { return d.Key }), " ")
+}
+
 func TestLayoutOfAChange(t *testing.T) {
 	rules := bakery(t, "Do it.")
-	const all = "flour ovens salt trays yeast"
+	const all = "flour, ovens, salt, trays, and yeast."
 	for _, test := range []struct {
 		path, lines string
-		shown       string // the domains whose checkboxes aren't folded
-		violations  int
+		open        string // each has one violation
 		text        string
 	}{
-		{"a.c", "ledProbe()", "ovens", 1, "A suggestion, from words in the change: LED, probes."},
-		{"rack/a.zig", "", "zig trays", 2, "Applies to `rack/a.zig`."},
-		{"a.c", "bubble rack jar sieve\nbubble rack jar\nbubble rack\nbubble", "yeast trays salt", 3, "**flour**: Rule"},
-		{"a.c", "hidden\nrack" + strings.Repeat(" ", longLine), all, 0, "Applies to all code."},
-		{"lang/001.down.sql", "", all, 0, "leaves out the violations of 5 domains"},
-		{"CMakeLists.txt", "", all, 0, ""},
-		{"racks.md", "rack", "", 0, "no source file.\n\nNo domain here applies to `racks.md`."},
-		{"cmd/dist/a.c", "", all, 0, ""},
-		{"web/dist/a.js", "", "", 0, "Skipped 1 file as generated"},
-		{"vendor/rack.zig", "rack", "", 0, "Skipped 1 file as generated"},
-		{"deps.lock", "rack", "zig", 1, "Applies to `deps.lock`."},
+		{"a.c", "ledProbe()", "ovens", "A suggestion, from words in the change: LED, probes."},
+		{"rack/a.zig", "", "trays zig", "Applies to `rack/a.zig`."},
+		{"a.c", "bubble rack jar sieve\nbubble rack jar\nbubble rack\nbubble", "yeast trays salt", "all code: flour and ovens."},
+		{"a.c", "hidden\nrack" + strings.Repeat(" ", longLine), "", all},
+		{"lang/001.down.sql", "", "", "\n    atelier review export --domain flour\n"},
+		{"CMakeLists.txt", "", "", all},
+		{"racks.md", "rack", "", "no source file.\n\nNo domain here applies to `racks.md`."},
+		{"cmd/dist/a.c", "", "", all},
+		{"web/dist/a.js", "", "", "Skipped 1 file as generated"},
+		{"vendor/rack.zig", "rack", "", "Skipped 1 file as generated"},
+		{"deps.lock", "rack", "zig", "Applies to `deps.lock`."},
 	} {
 		list := forChange(t, rules, test.path, strings.Split(test.lines, "\n")...)
-		shown, _ := list.split()
-		names := xslices.Map(shown, func(d *Domain) string { return d.Key })
+		open, folded := list.Split()
 		text := written(t, list, "markdown")
-		if strings.Join(names, " ") != test.shown || strings.Count(text, task) != len(names) || !strings.Contains(text, test.text) {
-			t.Errorf("%s: want %q and %q in:\n%s", test.path, test.shown, test.text, text)
+		if keys(open) != test.open || strings.Count(text, task) != len(open) || !strings.Contains(text, test.text) {
+			t.Errorf("%s: want %q and %q in:\n%s", test.path, test.open, test.text, text)
 		}
 		for _, format := range Formats {
-			if n := strings.Count(written(t, list, format), "Bad "); n != test.violations {
-				t.Errorf("%s: %s has %d violations, want %d", test.path, format, n, test.violations)
+			want := len(open)
+			if format == "markdown" && folded != nil {
+				want = 0
+			}
+			if n := strings.Count(written(t, list, format), "Bad "); n != want {
+				t.Errorf("%s: %s has %d violations, want %d", test.path, format, n, want)
 			}
 		}
-		if link := list.PageOnSite(rules.Corpus, ""); strings.Count(link, "domain=") != len(names) {
-			t.Errorf("%s: the link %s doesn't choose %v", test.path, link, names)
+		if link := list.PageOnSite(rules.Corpus, ""); strings.Count(link, "domain=") != len(open) {
+			t.Errorf("%s: the link %s doesn't choose %s", test.path, link, test.open)
+		}
+		if slices.ContainsFunc(folded, func(d *Domain) bool { return d.Words != nil }) {
+			t.Errorf("%s: a folded domain says that it is suggested", test.path)
 		}
 	}
 }
 
-func TestFoldedDomainsAreCutFirst(t *testing.T) {
-	list := forChange(t, bakery(t, strings.Repeat("x", GitHubLimit/4)), "racks.c")
+func TestOverviewInAPullRequest(t *testing.T) {
+	const want = `Check the change against the domains that fit it. Open a domain to see its principles.
+
+<details><summary><b>zig</b>: Applies to <code>&lt;b&gt; @<!-- -->kim.zig</code>.</summary>
+
+- [ ] **Rule** ([zig P1](domains/zig/first-principles.md#p1-rule)): Do it.
+  <details><summary>1 mistake to look for</summary>
+
+  - Bad zig
+  </details>
+
+</details>
+
+<details><summary>5 other domains for all code</summary>
+
+- **flour**: Rule
+- **ovens**: Rule
+- **salt**: Rule
+- **trays**: Rule
+- **yeast**: Rule
+
+` + aboutCommand + `
+
+    atelier review export --domain flour
+
+</details>
+`
+	if diff := cmp.Diff(want, written(t, forChange(t, bakery(t, "Do it."), "<b>\n@kim.zig"), "github")); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestCutDomainsAreNamed(t *testing.T) {
+	list := forChange(t, bakery(t, strings.Repeat("x", GitHubLimit*2/3)), "racks.zig")
 	text, omitted := Export{Checklist: list, Link: FileLinks("")}.forPullRequest()
-	if omitted != "2 folded domains" || !strings.Contains(text, omitted) || !strings.Contains(text, "Bad trays") {
-		t.Errorf("the list leaves out %q", omitted)
+	const wantOmitted = "2 violations, 4 folded domains, and the summaries of 1 principle"
+	if omitted != wantOmitted || !strings.Contains(text, "Affected domains: trays, zig, flour, ovens, salt, and yeast.") {
+		t.Errorf("the list leaves out %q, and ends in:\n%s", omitted, text[len(text)-400:])
+	}
+}
+
+func TestChosenDomainsAreNeverFolded(t *testing.T) {
+	names := []string{"flour", "ovens", "salt", "trays", "yeast"}
+	list, err := bakery(t, "Do it.").Select(Filter{Domains: names, Change: NewChange([]string{"racks.c"}, nil)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := written(t, list, "markdown"); strings.Count(text, "Bad ") != len(names) {
+		t.Errorf("a domain lacks its violation:\n%s", text)
+	}
+}
+
+// domainsOf returns the rules of domains that have one principle each, by folder and text.
+func domainsOf(t *testing.T, texts map[string]string, others map[string]string) *RuleSet {
+	files := maps.Clone(others)
+	if files == nil {
+		files = map[string]string{}
+	}
+	for folder, text := range texts {
+		files[folder+"/first-principles.md"] = "# A\n\n### P1. B\n\n" + text + "\n"
+	}
+	c, err := corpus.Load(t.Context(), corpustest.FS(files), config.Default())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return NewRuleSet(c)
+}
+
+func TestFoldedDomainTakesNoViolation(t *testing.T) {
+	const table = "\n\n| Violation | Principle |\n|-|-|\n"
+	rules := domainsOf(t, map[string]string{
+		"domains/a": "x" + table + "| First | P1, d P1 |",
+		"domains/b": "x",
+		"domains/c": "x",
+		"domains/d": "racks" + table + "| Second | a P1 |\n| Third | P1, a P1 |",
+	}, nil)
+	open, _ := forChange(t, rules, "racks.c").Split()
+	if n := len((&Checklist{Domains: open}).violations()); keys(open) != "d" || n != 3 {
+		t.Errorf("the open domains %q have %d violations, want all 3 in d", keys(open), n)
+	}
+}
+
+func TestRanking(t *testing.T) {
+	for name, test := range map[string]struct {
+		a, b, c, line string
+		want          string
+	}{
+		"all words count, not only the best": {
+			a: "kiln kiln kiln mill", b: "salt rye oat mill", c: "mill mill mill mill",
+			line: "kiln salt rye oat", want: "b: oat rye salt; a: kiln",
+		},
+		"a word that is rare in a domain doesn't count against it": {
+			a: "kiln mill" + strings.Repeat(" rye", 20), b: strings.Repeat("mill ", 22), c: strings.Repeat("oat ", 22),
+			line: "kiln mill", want: "a: kiln; b: mill",
+		},
+		"a long domain stands out": {
+			a: strings.Repeat("kiln rye oat ", 300), b: "salt mill", c: "yeast",
+			line: "kiln rye oat\nkiln rye oat\nkiln rye oat\nkiln rye oat\nkiln rye oat\nkiln rye oat\nkiln rye oat salt",
+			want: "a: kiln oat rye; b: salt",
+		},
+	} {
+		rules := domainsOf(t, map[string]string{
+			"domains/a": test.a, "domains/b": test.b, "domains/c": test.c,
+			"domains/d": strings.Repeat("dough ", 30), "domains/e": strings.Repeat("crust ", 30),
+			"domains/f": strings.Repeat("crumb ", 30), "domains/g": strings.Repeat("glaze ", 30),
+		}, nil)
+		open, _ := forChange(t, rules, "x.c", strings.Split(test.line, "\n")...).Split()
+		got := xslices.Map(open, func(d *Domain) string { return d.Key + ": " + strings.Join(d.Words, " ") })
+		if got := strings.Join(got, "; "); got != test.want {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestLanguagesAreKnownByName(t *testing.T) {
+	rules := domainsOf(t, map[string]string{"languages/rust": "borrow", "languages/python": "borrow"}, map[string]string{
+		"languages/typescript.md": "# TypeScript\n",
+		"languages/ts-types.md":   "# Types\n",
+		"languages/go.md":         "# Go\n",
+	})
+	if list := forChange(t, rules, "src/lib.rs", "borrow"); keys(list.Domains) != "rust" || list.Languages != nil {
+		t.Errorf("a Rust file gets the domains %q and %d languages with guides", keys(list.Domains), len(list.Languages))
+	}
+	list := forChange(t, rules, "web/app.tsx", "borrow")
+	for _, format := range []string{"markdown", "github", "json"} {
+		text := written(t, list, format)
+		hasGuides := strings.Contains(text, "languages/typescript.md") && strings.Contains(text, "languages/ts-types.md")
+		if !hasGuides || strings.Contains(text, "go.md") || strings.Contains(text, "No domain here") {
+			t.Errorf("want only the guides of TypeScript in:\n%s", text)
+		}
 	}
 }
 

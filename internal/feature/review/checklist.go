@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,10 +15,18 @@ import (
 // principles that the checklist includes.
 type Checklist struct {
 	// Domains are in the order of the corpus, followed by [corpus.Corpus.CoreDomain] if that has violations.
-	// For a change, those whose paths match come first, then the suggested ones, and then the general ones.
+	// For a change, the suggested ones come first, then those whose paths match, and the general ones are last.
 	Domains []*Domain
+	// Languages are those of the changed files that have guides, but no principles.
+	Languages []Language
 	// Change is the change that the checklist is for, or nil.
 	Change *Change
+}
+
+// A Language is a programming language, with the changed files that are written in it.
+type Language struct {
+	*corpus.Language
+	Files []string
 }
 
 // A Domain is a section of a checklist. It has at least one principle or violation.
@@ -31,8 +40,8 @@ type Domain struct {
 	Files []string
 	// Words are up to three words of the change that suggest the domain, as its documents spell them.
 	Words []string
-	// General means that the domain is included only because it applies to all code. Its violations are left out.
-	// The other domains are open. If there are any, the general ones are folded.
+	// General means that the domain is included only because it applies to all code. Its violations are left out,
+	// and Markdown folds it. The other domains are open.
 	General    bool
 	Principles []*Principle
 	// Other has the violations in its documents that breach none of the checklist's principles.
@@ -95,9 +104,9 @@ func (l *Checklist) Principles() []*Principle {
 	return all
 }
 
-// split returns the domains whose checkboxes are shown, and the folded ones.
-func (l *Checklist) split() (shown, folded []*Domain) {
-	if first := slices.IndexFunc(l.Domains, func(d *Domain) bool { return d.General }); first > 0 {
+// Split returns the open domains and the general ones.
+func (l *Checklist) Split() (open, folded []*Domain) {
+	if first := slices.IndexFunc(l.Domains, func(d *Domain) bool { return d.General }); first >= 0 {
 		return l.Domains[:first], l.Domains[first:]
 	}
 	return l.Domains, nil
@@ -131,8 +140,6 @@ type selection struct {
 	principles map[*corpus.Principle]bool
 	documents  map[*corpus.Document]bool
 	change     *Change
-	// wholeDomains keep their violations without a principle, although principles are chosen.
-	wholeDomains map[*corpus.Domain]bool
 }
 
 func allows[T comparable](set map[T]bool, element T) bool { return len(set) == 0 || set[element] }
@@ -192,12 +199,15 @@ func (s *RuleSet) checklist(chosen selection) *Checklist {
 	violations := xslices.Filter(s.Violations, func(v *Violation) bool { return chosen.includes(s.Corpus, v) })
 	domains := s.chooseDomains(chosen, violations)
 	isNarrowed := len(chosen.domains)+len(chosen.principles)+len(chosen.documents) > 0
+	list := &Checklist{Change: chosen.change}
 	if chosen.change != nil && !isNarrowed {
 		domains = chosen.change.arrange(domains)
+		list.Languages = chosen.change.guideLanguages(s.Corpus)
 	}
 	s.distribute(violations, domains, chosen)
 	isEmpty := func(d *Domain) bool { return len(d.Principles) == 0 && len(d.Other.Violations) == 0 }
-	return &Checklist{Domains: slices.DeleteFunc(domains, isEmpty), Change: chosen.change}
+	list.Domains = slices.DeleteFunc(domains, isEmpty)
+	return list
 }
 
 // chooseDomains returns the chosen domains with their principles, but without violations or waivers.
@@ -234,35 +244,39 @@ func (s *RuleSet) chooseDomains(chosen selection, violations []*Violation) []*Do
 	return domains
 }
 
-// distribute adds the violations and the exceptions to the domains.
+// A place is where a checklist lists mistakes. The zero value means that the checklist doesn't have the place.
+type place struct {
+	*Mistakes
+	domain *Domain
+}
+
+func (p place) isOpen() bool { return p.domain != nil && !p.domain.General }
+
+// distribute adds the violations and the exceptions to the domains. A violation goes to the first of its principles
+// that is open, or else to its own domain. If all of these are folded, only its exceptions appear.
 func (s *RuleSet) distribute(violations []*Violation, domains []*Domain, chosen selection) {
-	type place struct {
-		*Mistakes
-		domain *Domain
-	}
 	byPrinciple := map[*corpus.Principle]place{}
 	byDomain := map[*corpus.Domain]place{}
 	for _, d := range domains {
 		for _, p := range d.Principles {
 			byPrinciple[p.Principle] = place{&p.Mistakes, d}
 		}
-		if len(chosen.principles) == 0 || chosen.wholeDomains[d.Domain] {
+		if len(chosen.principles) == 0 {
 			byDomain[d.Domain] = place{&d.Other, d}
 		}
 	}
 
 	byViolation := map[*Violation]place{}
 	for _, v := range violations {
-		at := byDomain[v.Domain]
-		for _, p := range slices.Backward(slices.Concat(v.Principles, v.Secondary)) {
-			next := byPrinciple[p]
-			if next.domain != nil && (!next.domain.General || at.domain == nil || at.domain.General) {
-				at = next // an open domain keeps it from a general one
-			}
-		}
-		byViolation[v] = at
-		if at.domain != nil && !at.domain.General {
-			at.Violations = append(at.Violations, v)
+		places := xslices.Map(slices.Concat(v.Principles, v.Secondary), func(p *corpus.Principle) place {
+			return byPrinciple[p]
+		})
+		places = append(places, byDomain[v.Domain])
+		if i := slices.IndexFunc(places, place.isOpen); i >= 0 {
+			places[i].Violations = append(places[i].Violations, v)
+			byViolation[v] = places[i]
+		} else {
+			byViolation[v] = cmp.Or(places...)
 		}
 	}
 

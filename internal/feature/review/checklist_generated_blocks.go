@@ -54,7 +54,7 @@ func Render(c *corpus.Corpus, name, path string) (text string, ok bool) {
 			fmt.Fprintf(&b, "\n## %s\n\n", m.text(d.Title))
 		}
 		for _, p := range d.Principles {
-			b.WriteString(marker + m.summary(p, m.link(p.Citation, link(p.Principle))))
+			b.WriteString(marker + m.summary(p, m.link(p.Citation, link.Of(p.Principle))))
 			if p.Lead.Continuation.Len() > 0 {
 				b.WriteString(" …")
 			}
@@ -71,6 +71,7 @@ const (
 	agentIntroduction = `Each line summarizes a principle. The text of its link is its id.
 
 1. Choose the principles that the change could breach, and read the whole text of each one at its link.
+   To get the typical mistakes of a domain, run ` + "`atelier review export --domain NAME`" + `.
 2. Answer each with "breach", "fine", "does not apply", or "cannot tell". Name the file and the line that show it.
 3. Also report ordinary bugs that no principle covers.
 `

@@ -52,12 +52,12 @@ func (m markup) item(text string, code ...parse.Range) string {
 	return strings.TrimSuffix(escaped, marker) + `\` + marker
 }
 
-// violation returns the text of a violation for a list item, with the name of its anti-pattern if it has one.
+// violation returns the text of a violation for a list item, with the names of its anti-pattern and its guides.
 func (m markup) violation(v *Violation) string {
 	if v.PatternName() == "" {
-		return m.item(v.Text, v.Code...)
+		return m.item(v.Text+v.FromGuides(), v.Code...)
 	}
-	return codeSpan(v.PatternName()) + ": " + m.text(v.Text, v.Code...)
+	return codeSpan(v.PatternName()) + ": " + m.text(v.Text+v.FromGuides(), v.Code...)
 }
 
 // noBreak is a space at which [wrap] doesn't break a line. Escaped text never contains it.

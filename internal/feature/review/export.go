@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/repourl"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -22,12 +23,19 @@ type Export struct {
 	ViolationLink func(*Violation) string
 	// Page is the URL of this checklist on the site, for the formats "markdown" and "github". It may be "".
 	Page string
+	// Flags select the corpus and its settings on the command line, each after a space: " -C principles".
+	Flags string
 }
 
-// PageOnSite returns the URL of the checklist page of the site at a URL, with the domains chosen that aren't folded.
+// domainCommand returns a code block, after a blank line, with the command that prints all of a domain.
+func (e Export) domainCommand(d *Domain) string {
+	return "\n    " + plaintext.SafeLine("atelier review export"+e.Flags+" --domain "+plaintext.ShellWord(d.Key)) + "\n"
+}
+
+// PageOnSite returns the URL of the checklist page of the site at a URL, with the open domains chosen.
 func (l *Checklist) PageOnSite(c *corpus.Corpus, site string) string {
-	shown, _ := l.split()
-	domains := xslices.Map(shown, func(d *Domain) *corpus.Domain { return d.Domain })
+	open, _ := l.Split()
+	domains := xslices.Map(open, func(d *Domain) *corpus.Domain { return d.Domain })
 	return strings.TrimSuffix(site, "/") + "/" + routes.ChecklistLink(c, "", domains)
 }
 
@@ -40,26 +48,32 @@ func (e Export) pageLink() string {
 	return "\n[Review this change on the site](" + url + ")\n"
 }
 
-// Links returns the URL of a principle's whole text, escaped for use in Markdown.
-type Links func(*corpus.Principle) string
+// Links returns the URL of a principle's whole text in its document, escaped for use in Markdown. If the principle is
+// nil, it returns that of the document.
+type Links func(*corpus.Document, *corpus.Principle) string
+
+// Of returns the URL of a principle.
+func (l Links) Of(p *corpus.Principle) string { return l(p.Document, p) }
 
 // FileLinks links to the documents. The folder is the path to the corpus: empty, or with a trailing slash.
 func FileLinks(folder string) Links {
-	return func(p *corpus.Principle) string {
-		return strings.TrimSuffix(destination(folder+p.Document.Path)+"#"+p.Section.Anchor, "#")
-	}
+	return func(d *corpus.Document, p *corpus.Principle) string { return withAnchor(destination(folder+d.Path), p) }
 }
 
 // RepositoryLinks links to the documents on the default branch of a repository. The folder is as for [FileLinks],
 // from the top of the repository. If the repository is "", so are the links, which only the format "github" allows.
 func RepositoryLinks(repository repourl.Repository, folder string) Links {
-	return func(p *corpus.Principle) string {
-		file := repository.File(folder + p.Document.Path)
-		if file == "" || p.Section.Anchor == "" {
-			return file
-		}
-		return file + "#" + p.Section.Anchor
+	return func(d *corpus.Document, p *corpus.Principle) string {
+		return withAnchor(repository.File(folder+d.Path), p)
 	}
+}
+
+// withAnchor adds the anchor of a principle, which may be nil, to the URL of its document.
+func withAnchor(url string, p *corpus.Principle) string {
+	if url == "" || p == nil || p.Section.Anchor == "" {
+		return url
+	}
+	return url + "#" + p.Section.Anchor
 }
 
 // Write writes the checklist in one of the [Formats]. If the format has no room for all of it, omitted says what
@@ -93,9 +107,14 @@ func (l *Checklist) WhyEmpty() string {
 	return "No principle applies to the changed files."
 }
 
-// SiteLinks links to the pages of the site at a URL.
-func SiteLinks(site string) Links {
-	return func(p *corpus.Principle) string {
-		return strings.TrimSuffix(site, "/") + "/" + destination(routes.PrinciplePage(p))
+// SiteLinks links to the pages of a corpus on the site at a URL.
+func SiteLinks(c *corpus.Corpus, site string) Links {
+	pages := routes.Assign(c)
+	return func(d *corpus.Document, p *corpus.Principle) string {
+		page := pages.Document(d)
+		if p != nil {
+			page = routes.PrinciplePage(p)
+		}
+		return strings.TrimSuffix(site, "/") + "/" + destination(page)
 	}
 }

@@ -16,6 +16,12 @@ type (
 	jsonChecklist struct {
 		Schema  int          `json:"schema"`
 		Domains []jsonDomain `json:"domains"`
+		Guides  []jsonGuide  `json:"guides,omitempty"`
+	}
+	jsonGuide struct {
+		Language string `json:"language"`
+		Title    string `json:"title"`
+		Link     string `json:"link"`
 	}
 	jsonDomain struct {
 		Name       string          `json:"name"`
@@ -56,7 +62,13 @@ type (
 )
 
 func (e Export) writeJSON(w io.Writer) error {
-	return jsonio.Write(w, jsonChecklist{Schema: 1, Domains: xslices.Map(e.Domains, e.jsonDomain)})
+	out := jsonChecklist{Schema: 1, Domains: xslices.Map(e.Domains, e.jsonDomain)}
+	for _, l := range e.Languages {
+		for _, guide := range l.Guides {
+			out.Guides = append(out.Guides, jsonGuide{l.Name, guideTitle(guide), e.Link(guide, nil)})
+		}
+	}
+	return jsonio.Write(w, out)
 }
 
 func (e Export) jsonDomain(d *Domain) jsonDomain {
@@ -79,7 +91,7 @@ func (e Export) jsonPrinciple(p *Principle) jsonPrinciple {
 		Lead:       p.Lead.Text,
 		Text:       p.Markdown(),
 		Source:     principleSource(p.Principle),
-		Link:       e.Link(p.Principle),
+		Link:       e.Link.Of(p.Principle),
 		Exceptions: xslices.Map(p.Waivers, newJSONException),
 		Violations: xslices.Map(p.Violations, newJSONViolation),
 	}
@@ -119,7 +131,7 @@ func (e Export) writeCSV(w io.Writer) error {
 			// Each violation repeats these cells, so their length is limited.
 			title := plaintext.Shorten(p.Title, 300)
 			lead := plaintext.Shorten(p.Lead.Text, 1000)
-			start := []string{d.Key, PrincipleID(p.Principle), title, lead, e.Link(p.Principle)}
+			start := []string{d.Key, PrincipleID(p.Principle), title, lead, e.Link.Of(p.Principle)}
 			if len(p.Violations) == 0 {
 				source := principleSource(p.Principle)
 				rows = append(rows, append(start, "", "", source, p.exceptionCell(nil)))
@@ -127,7 +139,7 @@ func (e Export) writeCSV(w io.Writer) error {
 			rows = append(rows, p.csvRows(start)...)
 		}
 		rows = append(rows, d.Other.csvRows([]string{d.Key, "", "", "", ""})...)
-		if reason := d.reason(); reason != "" {
+		if reason := d.reason(codeSpan); reason != "" {
 			for i := first; i < len(rows); i++ {
 				rows[i] = append(rows[i], reason)
 			}

@@ -1,11 +1,14 @@
 package review
 
 import (
+	"cmp"
 	"fmt"
 	"sort"
 	"strings"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
+	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
 
@@ -17,6 +20,10 @@ const (
 		"Each line is a summary, so follow its link for the whole rule."
 	// aboutViolations follows the introduction. Without it, a reader could take a violation for advice.
 	aboutViolations = " The bullets below a principle are mistakes to look for."
+	// overviewIntroduction replaces the introduction if some domains are folded.
+	overviewIntroduction = "Check the change against the domains that fit it."
+	// aboutCommand introduces [Export.domainCommand].
+	aboutCommand = "To read the summaries and mistakes of any domain, run a command like this:"
 )
 
 // summary returns the title of a principle, a link, and its lead.
@@ -70,13 +77,37 @@ func (m markup) waiver(w Waiver) string {
 	return sentence + ": " + m.text(w.Reason)
 }
 
+// guides returns the lines of a list with links to the guides of a language.
+func (m markup) guides(l Language, links Links) []string {
+	return xslices.Map(l.Guides, func(guide *corpus.Document) string {
+		if url := links(guide, nil); url != "" {
+			return "- " + m.link(guideTitle(guide), url) + "\n"
+		}
+		return "- " + m.item(guideTitle(guide)) + "\n"
+	})
+}
+
+func guideTitle(guide *corpus.Document) string {
+	return plaintext.Shorten(cmp.Or(guide.Title, guide.Path), longLine)
+}
+
+// reason is like [Domain.reason].
+func (l Language) reason(code func(string) string) string {
+	return "These guides apply to " + someFiles(l.Files, code) + "."
+}
+
 // forTerminal returns Markdown that is easy to read as it is. Lines have 80 columns, and the URLs follow each domain.
+// If some domains are folded, it is an overview, with only the titles of the open principles.
 func (e Export) forTerminal() string {
 	w := &terminalWriter{links: e.Link, violationLink: e.ViolationLink}
+	open, folded := e.Split()
 	const title = "# Review Checklist\n"
 	switch {
 	case len(e.Domains) == 0:
 		w.line("", e.WhyEmpty())
+	case folded != nil:
+		w.WriteString(title)
+		w.paragraph(overviewIntroduction)
 	case len(e.violations()) > 0:
 		w.WriteString(title)
 		w.paragraph(introduction + aboutViolations)
@@ -86,14 +117,27 @@ func (e Export) forTerminal() string {
 	}
 	w.paragraph(strings.Join(e.Notes(), " "))
 	w.WriteString(e.pageLink())
-	shown, folded := e.split()
-	for _, d := range shown {
-		w.domain(d)
+	for _, d := range open {
+		if folded == nil {
+			w.domain(d)
+		} else {
+			w.titles(d)
+		}
+	}
+	for _, l := range e.Languages {
+		w.heading(l.Title, l.reason(codeSpan))
+		w.WriteString("\n" + strings.Join(w.guides(l, e.Link), ""))
 	}
 	if folded != nil {
-		w.folded(folded)
+		w.heading("Other domains", "These apply to all code: "+w.text(keysOf(folded))+". "+aboutCommand)
+		w.WriteString(e.domainCommand(e.Domains[0]))
 	}
 	return w.String()
+}
+
+// keysOf lists domains by the names that --domain takes, in plain text.
+func keysOf(domains []*Domain) string {
+	return plaintext.List(xslices.Map(domains, func(d *Domain) string { return d.Key }), "and")
 }
 
 // A terminalWriter writes a checklist with wrapped lines and reference links.
@@ -114,13 +158,34 @@ func (w *terminalWriter) paragraph(text string) {
 	}
 }
 
+func (w *terminalWriter) heading(title, text string) {
+	fmt.Fprintf(w, "\n## %s\n", w.text(title))
+	if text != "" {
+		w.line("", text)
+	}
+}
+
+// titles writes a checkbox for each principle of a domain, with its exceptions.
+func (w *terminalWriter) titles(d *Domain) {
+	w.heading(d.Title, d.reason(codeSpan))
+	w.WriteByte('\n')
+	for _, p := range d.Principles {
+		w.line("- ", "[ ]"+noBreak+w.text(p.Citation+": "+p.Title))
+		w.mistakes(Mistakes{Waivers: p.Waivers})
+	}
+	if len(d.Other.Waivers) > 0 {
+		w.WriteString("- Other mistakes:\n")
+		w.mistakes(Mistakes{Waivers: d.Other.Waivers})
+	}
+}
+
 func (w *terminalWriter) domain(d *Domain) {
-	fmt.Fprintf(w, "\n## %s\n", w.text(d.Title))
-	w.paragraph(d.reason())
+	w.heading(d.Title, "")
+	w.paragraph(d.reason(codeSpan))
 	var definitions []string
 	for _, p := range d.Principles {
 		link := "[" + w.text(p.Citation) + "]"
-		definitions = append(definitions, link+": "+w.links(p.Principle))
+		definitions = append(definitions, link+": "+w.links.Of(p.Principle))
 		w.principle(p, link)
 	}
 	if len(d.Other.Violations) > 0 {
@@ -156,16 +221,5 @@ func (w *terminalWriter) mistakes(list Mistakes) {
 			w.WriteString(" ([source](" + w.violationLink(v) + "))") // too long to wrap
 		}
 		w.WriteByte('\n')
-	}
-}
-
-// folded lists only the titles of the general domains, because a terminal can't fold.
-func (w *terminalWriter) folded(general []*Domain) {
-	w.WriteString("\n## For all code\n\n")
-	w.line("", "These domains apply to every source file. To read one, run `atelier review export --domain NAME`.")
-	for _, d := range general {
-		titles := xslices.Map(d.Principles, func(p *Principle) string { return w.text(p.Title) })
-		w.WriteByte('\n')
-		w.line("- ", "**"+w.text(d.Key)+"**: "+strings.Join(titles, "; "))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"unicode/utf16"
 
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
 )
 
@@ -14,41 +15,42 @@ import (
 const GitHubLimit = 65536
 
 // A budget is the number of each part that a pull request has room for, counted from the start of the checklist.
-// folded counts whole domains, and the other fields count only the parts that aren't folded.
-type budget struct{ folded, violations, leads, principles int }
+// folded counts whole domains, and the other fields count only the parts of open domains.
+type budget struct{ violations, folded, leads, principles int }
+
+// minus returns a budget with n fewer parts. It first drops violations, then folded domains, then leads, and then
+// principles.
+func (b budget) minus(n int) budget {
+	for _, count := range []*int{&b.violations, &b.folded, &b.leads, &b.principles} {
+		dropped := min(n, *count)
+		*count -= dropped
+		n -= dropped
+	}
+	return b
+}
 
 // forPullRequest returns Markdown that fits into a comment on GitHub, and what it leaves out to fit.
-// It first drops folded domains, then violations, then leads, and then principles.
 func (e Export) forPullRequest() (text, omitted string) {
-	if len(e.Domains) == 0 {
-		return strings.Join(append([]string{e.WhyEmpty()}, e.Notes()...), "\n\n") + "\n", ""
+	open, folded := e.Split()
+	principles := len((&Checklist{Domains: open}).Principles())
+	all := budget{violations: len(e.violations()), folded: len(folded), leads: principles, principles: principles}
+	dropped := 0
+	fits := func(dropped int) bool { return gitHubLength(e.pullRequest(all, all.minus(dropped))) <= GitHubLimit }
+	if !fits(0) {
+		dropped = sort.Search(all.violations+all.folded+all.leads+all.principles, fits)
 	}
-	shown, folded := e.split()
-	principles := countPrinciples(shown)
-	all := budget{len(folded), len(e.violations()), principles, principles}
-	room := all
-	render := func() string { return e.pullRequest(room) + omissionNote(all.without(room)) }
-	for _, count := range []*int{&room.folded, &room.violations, &room.leads, &room.principles} {
-		if gitHubLength(render()) <= GitHubLimit {
-			break
-		}
-		tooMany := sort.Search(min(*count, GitHubLimit), func(n int) bool {
-			*count = n
-			return gitHubLength(render()) > GitHubLimit
-		})
-		*count = max(0, tooMany-1)
-	}
-	return render(), all.without(room)
+	room := all.minus(dropped)
+	return e.pullRequest(all, room), all.without(room)
 }
 
 // without describes what a smaller budget lacks, as in "12 violations and 3 summaries", or returns "".
 func (all budget) without(room budget) string {
 	var parts []string
-	if n := all.folded - room.folded; n > 0 {
-		parts = append(parts, plaintext.Count(n, "folded domain"))
-	}
 	if n := all.violations - room.violations; n > 0 {
 		parts = append(parts, plaintext.Count(n, "violation"))
+	}
+	if n := all.folded - room.folded; n > 0 {
+		parts = append(parts, plaintext.Count(n, "folded domain"))
 	}
 	if n := room.principles - room.leads; n > 0 {
 		parts = append(parts, "the summaries of "+plaintext.Count(n, "principle"))
@@ -62,14 +64,6 @@ func (all budget) without(room budget) string {
 	return plaintext.List(parts, "and")
 }
 
-func omissionNote(omitted string) string {
-	if omitted == "" {
-		return ""
-	}
-	return "\nGitHub limits the length of a comment, so this list leaves out " + omitted + ". " +
-		"To get everything, run `atelier review export` with `--domain` or with `--format markdown`.\n"
-}
-
 // gitHubLength returns the length of a text as GitHub may count it: in UTF-16 code units, with CRLF.
 func gitHubLength(text string) int {
 	n := strings.Count(text, "\n")
@@ -79,25 +73,47 @@ func gitHubLength(text string) int {
 	return n
 }
 
-// pullRequest returns the part of a checklist that is within a budget. It doesn't wrap lines, because GitHub
-// shows each line break in a comment.
-func (e Export) pullRequest(room budget) string {
-	w := &pullRequestWriter{markup: markup{escapeMentions: true}, links: e.Link, room: room}
-	w.WriteString(strings.TrimSpace(introduction+" "+strings.Join(e.Notes(), " ")) + "\n" + e.pageLink())
-	shown, folded := e.split()
-	w.domains(shown)
-	if folded = folded[:room.folded]; len(folded) > 0 {
-		principles := countPrinciples(folded)
-		w.room = budget{leads: principles, principles: principles}
-		count := plaintext.Count(principles, "principle")
-		fmt.Fprintf(w, "\n<details><summary>%s for all code</summary>\n", count)
-		w.domains(folded)
-		w.WriteString("\n</details>\n")
+// pullRequest returns the part of a checklist for which there is room. It doesn't wrap lines, because GitHub
+// shows each line break in a comment. If some domains are folded, each open one is collapsed too.
+func (e Export) pullRequest(all, room budget) string {
+	open, folded := e.Split()
+	w := &pullRequestWriter{markup: markup{escapeMentions: true}, links: e.Link, room: room, collapses: folded != nil}
+	first := introduction
+	if len(e.Domains) == 0 {
+		first = e.WhyEmpty()
+	} else if w.collapses {
+		first = overviewIntroduction + " Open a domain to see its principles."
+	}
+	w.WriteString(strings.Join(append([]string{first}, e.Notes()...), " ") + "\n" + e.pageLink())
+	var cut []*Domain
+	for _, d := range open {
+		if !w.room.isEnoughFor(d) {
+			cut = append(cut, d)
+		}
+		if w.room.principles > 0 || w.room.violations > 0 {
+			w.section(d.Title, d.reason, func() { w.domain(d) })
+		}
+	}
+	for _, l := range e.Languages {
+		w.section(l.Title, l.reason, func() { w.WriteString(strings.Join(w.guides(l, e.Link), "")) })
+	}
+	if room.folded > 0 {
+		w.folded(folded[:room.folded], e.domainCommand(folded[0]))
+	}
+	if cut = append(cut, folded[room.folded:]...); len(cut) > 0 {
+		// The note must fit too, so its length is limited.
+		fmt.Fprintf(w, "\nGitHub limits the length of a comment, so this list leaves out %s. Affected domains: %s. "+
+			"To read all of one domain, run a command like this:\n%s",
+			all.without(room), w.text(plaintext.Shorten(keysOf(cut), GitHubLimit/16)), e.domainCommand(cut[0]))
 	}
 	return w.String()
 }
 
-func countPrinciples(domains []*Domain) int { return len((&Checklist{Domains: domains}).Principles()) }
+// isEnoughFor reports whether a budget has room for all parts of a domain.
+func (b budget) isEnoughFor(d *Domain) bool {
+	violations := (&Checklist{Domains: []*Domain{d}}).violations()
+	return len(violations) <= b.violations && len(d.Principles) <= max(0, b.leads)
+}
 
 // A pullRequestWriter writes a checklist with folded violations, until it has used up its room.
 type pullRequestWriter struct {
@@ -105,24 +121,53 @@ type pullRequestWriter struct {
 	markup
 	links Links
 	room  budget
+	// collapses means that a section shows only its title and its reason at first.
+	collapses bool
 }
 
-func (w *pullRequestWriter) domains(domains []*Domain) {
+// section writes a title and a reason, which may be "", and then calls content.
+func (w *pullRequestWriter) section(title string, reason func(code func(string) string) string, content func()) {
+	if w.collapses {
+		fmt.Fprintf(w, "\n<details><summary><b>%s</b>: %s</summary>\n\n", htmlText(title), reason(htmlCode))
+		content()
+		w.WriteString("\n</details>\n")
+		return
+	}
+	fmt.Fprintf(w, "\n### %s\n\n", w.text(title))
+	if text := reason(codeSpan); text != "" {
+		w.WriteString(text + "\n\n")
+	}
+	content()
+}
+
+// htmlText escapes a text for the line of a summary element, in which hosts don't read Markdown.
+func htmlText(text string) string {
+	return parse.EscapeGitHubMentions(htmlEscaper.Replace(plaintext.SafeLine(text)))
+}
+
+// htmlEscaper writes no numeric references, because they look like the numbers of issues.
+var htmlEscaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
+
+func htmlCode(code string) string { return "<code>" + htmlText(code) + "</code>" }
+
+// folded writes the titles of the principles in the general domains, and a code block with a command.
+func (w *pullRequestWriter) folded(domains []*Domain, command string) {
+	count := plaintext.Count(len(domains), "other domain")
+	fmt.Fprintf(w, "\n<details><summary>%s for all code</summary>\n\n", count)
 	for _, d := range domains {
-		if w.room.principles == 0 && w.room.violations == 0 {
-			return
-		}
-		fmt.Fprintf(w, "\n### %s\n\n", w.text(d.Title))
-		if reason := d.reason(); reason != "" {
-			w.WriteString(reason + "\n\n")
-		}
-		for _, p := range d.Principles[:min(len(d.Principles), w.room.principles)] {
-			w.principle(*p)
-		}
-		if len(d.Other.Violations) > 0 && w.room.violations > 0 {
-			w.WriteString("- Other mistakes:\n")
-			w.mistakes(d.Other)
-		}
+		titles := xslices.Map(d.Principles, func(p *Principle) string { return w.text(p.Title) })
+		fmt.Fprintf(w, "- **%s**: %s\n", w.text(d.Key), strings.Join(titles, "; "))
+	}
+	w.WriteString("\n" + aboutCommand + "\n" + command + "\n</details>\n")
+}
+
+func (w *pullRequestWriter) domain(d *Domain) {
+	for _, p := range d.Principles[:min(len(d.Principles), w.room.principles)] {
+		w.principle(*p)
+	}
+	if len(d.Other.Violations) > 0 && w.room.violations > 0 {
+		w.WriteString("- Other mistakes:\n")
+		w.mistakes(d.Other)
 	}
 }
 
@@ -133,7 +178,7 @@ func (w *pullRequestWriter) principle(p Principle) {
 	w.room.leads--
 	w.room.principles--
 	citation := w.text(p.Citation)
-	if url := w.links(p.Principle); url != "" {
+	if url := w.links.Of(p.Principle); url != "" {
 		citation = w.link(p.Citation, url)
 	}
 	w.WriteString(task + w.summary(&p, citation) + "\n")

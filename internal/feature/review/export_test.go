@@ -195,9 +195,10 @@ func TestBundledDomainsAreReadable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	open, _ := l.Split()
 	text := written(t, l, "github")
 	unfolded := regexp.MustCompile(`(?s)</summary>.*?</details>`).ReplaceAllString(text, "")
-	if n := strings.Count(unfolded, "\n"); n > 120 || strings.Count(text, task) != len(l.Principles()) {
+	if n := strings.Count(unfolded, "\n"); n > 120 || strings.Count(text, task) != len((&Checklist{Domains: open}).Principles()) {
 		t.Errorf("%d lines are visible:\n%s", n, unfolded)
 	}
 	for line := range strings.Lines(written(t, rules.All(), "markdown")) {

@@ -8,7 +8,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/plaintext"
-	"atelier/internal/base/xslices"
+	"atelier/internal/base/source"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
@@ -53,10 +53,23 @@ func (r *Row) Line() int { return r.Document.File.Line(r.Start) }
 // A Violation is one way to breach a principle. Authors repeat rows in other documents, so it can have several.
 type Violation struct {
 	// Row is a copy of the row with the longest text. It has the principles of all rows, and their written id or
-	// anti-pattern if one of them has it. In a [RuleSet], the text also names the guides that it is from.
+	// anti-pattern if one of them has it.
 	Row
 	// Rows has at least one row, and at most one per document.
 	Rows []*Row
+	// Guides names the guides that list it, or is nil if another kind of document does. See [Violation.nameGuides].
+	Guides []string
+}
+
+// FromGuides returns the words to show after the text, such as " — queues and streams guides", or "".
+func (v *Violation) FromGuides() string {
+	switch len(v.Guides) {
+	case 0:
+		return ""
+	case 1:
+		return " — " + v.Guides[0] + " guide"
+	}
+	return " — " + plaintext.List(v.Guides, "and") + " guides"
 }
 
 // Rows returns all rows of a corpus in the order of domains, documents, and lines. Those of guides follow, and
@@ -275,21 +288,24 @@ func (v *Violation) add(row *Row) {
 	v.Secondary = unique(slices.Concat(v.Principles, old.Secondary, row.Secondary))[len(v.Principles):]
 }
 
-// nameGuides starts the text with the names of the guides that list the violation, if only guides do. Otherwise, the
-// mistakes of several languages would look alike under one principle.
+// nameGuides sets Guides, if only guides list the violation. Otherwise, the mistakes of several guides could look alike
+// under one principle. A name is the path without its ending. It starts in the guide's domain if all principles are
+// from there ("queues"), and otherwise in its collection ("go/errors").
 func (v *Violation) nameGuides(c *corpus.Corpus) {
 	var names []string
 	for _, row := range v.Rows {
-		if row.Document.Kind != corpus.KindGuide {
+		d := row.Document
+		if d.Kind != corpus.KindGuide && d.Kind != corpus.KindDerived {
 			return
 		}
-		names = append(names, c.GuideName(row.Document))
+		folder := c.CollectionOf(d)
+		isForeign := func(p *corpus.Principle) bool { return p.Domain != d.Domain }
+		if d.Domain != nil && !slices.ContainsFunc(slices.Concat(v.Principles, v.Secondary), isForeign) {
+			folder = d.Domain.Path
+		}
+		names = append(names, source.TrimMarkdownExt(strings.TrimPrefix(d.Path, folder+"/")))
 	}
-	label := strings.Join(unique(names), " and ") + " guide: "
-	v.Text = label + v.Text
-	v.Code = xslices.Map(v.Code, func(r parse.Range) parse.Range {
-		return parse.Range{Start: r.Start + len(label), End: r.End + len(label)}
-	})
+	v.Guides = names
 }
 
 // unique returns a list without its repeated elements.

@@ -156,11 +156,15 @@ func TestEscapeFormula(t *testing.T) {
 
 func TestViolationNamesItsGuide(t *testing.T) {
 	guide := func(rows string) string { return "# Guide\n\n| Violation | Principle |\n|---|---|\n" + rows }
-	c := corpusOf(t, map[string][]string{"first-principles": {"| Lost error | P1 |"}}, map[string]string{
+	c := corpusOf(t, map[string][]string{
+		"first-principles": {"| Lost error | P1 |"},
+		"queues":           {"| Lost error | P1 |", "| No DLQ (it is lost) | P1 |"},
+	}, map[string]string{
 		"languages/ada.md":        guide("| Lost error | a P1 |\n| Empty handler | a P1 |\n"),
 		"languages/nim/errors.md": guide("| Empty handler | a P1 |\n| Bare `discard` | a P1 |\n"),
 	})
-	const want = "- Lost error\n- ada and nim guide: Empty handler\n- nim guide: Bare `discard`\n"
+	const want = "- Lost error\n- No DLQ (it is lost) — queues guide\n- Empty handler — ada and nim/errors guides\n" +
+		"- Bare `discard` — nim/errors guide\n"
 	if got := NewRuleSet(c).All().Principles()[0].agentList(); got != want {
 		t.Errorf("got\n%s", got)
 	}

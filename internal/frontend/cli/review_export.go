@@ -32,9 +32,10 @@ func newReviewExport(a *app) *cobra.Command {
 		Long: `Prints a checkbox for each principle, with a summary, a link to its whole text,
 its exceptions, and the violations to look for.
 
-For a change, use --since or --paths-from. The domains whose paths match come
-first. The words of the change suggest up to three domains without paths, and
-the rest is folded. atelier doesn't judge the code.
+For a change, use --since or --paths-from. You then get an overview: up to three
+domains that the words of the change suggest, those whose paths match, and the
+names of the others. To read all of one domain, use --domain. atelier doesn't
+judge the code.
 
 For a pull request on GitHub, GitLab, or Gitea, use --format github.`,
 		Example: `  atelier review export --domain messaging
@@ -92,9 +93,13 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 			o.note("no principle applies to the changed files")
 		}
 		o.notes(list.Notes())
+		if _, folded := list.Split(); folded != nil {
+			o.note("the list has no violations for %s for all code; to get them, add --domain NAME",
+				plaintext.Count(len(folded), "domain"))
+		}
 	}
 	o.warnDrafts(list.Documents())
-	export := review.Export{Checklist: list, Link: o.links(ctx, s)}
+	export := review.Export{Checklist: list, Link: o.links(ctx, s), Flags: s.Workspace().Flags()}
 	if site := s.Corpus().Config.Site.BaseURL; site != "" && list.Change != nil {
 		export.Page = list.PageOnSite(s.Corpus(), site)
 	}
@@ -122,7 +127,7 @@ func (o *reviewExportOptions) links(ctx context.Context, s *workspace.Snapshot) 
 	case site.Repository != "" && (forPullRequest || w.IsRemote()):
 		return review.RepositoryLinks(repourl.Repository(site.Repository), w.RepositoryPrefix())
 	case site.BaseURL != "" && w.IsRemote():
-		return review.SiteLinks(site.BaseURL)
+		return review.SiteLinks(s.Corpus(), site.BaseURL)
 	case !forPullRequest:
 		return review.FileLinks(w.PrefixFrom(o.output))
 	}

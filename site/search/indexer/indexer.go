@@ -10,7 +10,6 @@ import (
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/corpus"
-	"atelier/internal/feature/matrix"
 	"atelier/internal/feature/review/standards"
 	"atelier/internal/parse"
 	"atelier/site/catalog"
@@ -38,7 +37,7 @@ func Index(c *catalog.Catalog, synonyms map[string][]string) *search.Index {
 			URL:         routes.EscapePath(s.DocumentURL(d)), // a file name can contain a newline or “#”
 			Title:       s.NameIn(d),
 			Place:       s.Place(d),
-			Specialized: d.Domain != nil && matrix.IsLanguage(d.Domain),
+			Specialized: d.Domain != nil && d.Domain.IsLanguage(),
 		}
 		index.Add(page, s.documentUnits(d))
 	}
