@@ -72,13 +72,13 @@ func CI(repository fs.FS, o CIOptions) (CIJob, error) {
 	if o.Host == "gitlab" {
 		template = "gitlab.yml"
 	}
-	values := strings.NewReplacer("__METHOD__", method, "__RELEASE__", `"`+o.Release+`"`, "__COMMIT__", commit)
-	text := ciTemplate(template, "", values)
+	check := "atelier check"
 	if o.Folder != "" {
-		command := fmt.Sprintf("atelier check -C '%s'", strings.TrimSuffix(o.Folder, "/"))
-		text = strings.Replace(text, "atelier check", command, 1)
+		check += " -C '" + strings.TrimSuffix(o.Folder, "/") + "'"
 	}
-	job.File.New = []byte(text)
+	values := strings.NewReplacer(
+		"__METHOD__", method, "__RELEASE__", `"`+o.Release+`"`, "__COMMIT__", commit, "__CHECK__", check)
+	job.File.New = []byte(ciTemplate(template, "", values))
 	return job, nil
 }
 

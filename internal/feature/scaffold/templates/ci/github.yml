@@ -23,4 +23,4 @@ jobs:
           QUEUE: ${{ github.event.merge_group.base_sha }} # the base in a merge queue
         run: |
           trap 'sleep 1' EXIT # otherwise, a runner in host mode can lose the end of a red log
-          atelier check --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"} ${QUEUE:+--since "$QUEUE"}
+          __CHECK__ --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"} ${QUEUE:+--since "$QUEUE"}

@@ -11,7 +11,7 @@ atelier:
         git fetch --quiet origin "refs/heads/${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}"
         since=FETCH_HEAD
       fi
-    - atelier check --color always --output gitlab=atelier.json ${since:+--since "$since"}
+    - __CHECK__ --color always --output gitlab=atelier.json ${since:+--since "$since"}
   artifacts:
     when: always
     reports:
