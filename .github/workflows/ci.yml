@@ -1,7 +1,8 @@
 # Tests this repository, and checks its corpus with its own program. GitHub and Gitea both run this file.
 name: ci
 on:
-  pull_request:
+  pull_request: # "edited" includes a new base. Don't skip other edits, because a skipped job counts as passed.
+    types: [opened, synchronize, reopened, edited]
   merge_group:
   push:
     branches: [main]

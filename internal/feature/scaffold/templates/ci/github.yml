@@ -1,7 +1,8 @@
 # Finds mistakes in the documents. In a pull request, only new errors fail the job.
 name: atelier
 on:
-  pull_request:
+  pull_request: # "edited" includes a new base. Don't skip other edits, because a skipped job counts as passed.
+    types: [opened, synchronize, reopened, edited]
   merge_group:
   push:
     branches: [main] # your default branch
