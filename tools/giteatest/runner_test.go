@@ -12,8 +12,8 @@ import (
 	"github.com/goccy/go-yaml"
 )
 
-// A job runs the commands of a workflow, with the variables of Gitea's runner. It ignores actions, and all
-// conditions except those that only name an output.
+// A job runs the commands of a workflow, with the variables of Gitea's runner and an empty home folder. It ignores
+// actions, so it has no cache. It also ignores all conditions except those that only name an output.
 type job struct {
 	workflow        string
 	repository, ref string
@@ -34,6 +34,7 @@ var (
 func (s *server) runJob(t *testing.T, j job) (string, error) {
 	var workflow struct {
 		Jobs map[string]struct {
+			Env   map[string]string
 			Steps []struct {
 				Name, If, Run string
 				Env           map[string]string
@@ -51,11 +52,17 @@ func (s *server) runJob(t *testing.T, j job) (string, error) {
 		"CI=true", "GITHUB_ACTIONS=true", "GITEA_ACTIONS=true", "RUNNER_TEMP=" + temp, "TMPDIR=" + temp,
 		"GITHUB_SERVER_URL=" + s.url, "GITHUB_API_URL=" + s.url + "/api/v1", "GITHUB_PATH=" + pathFile,
 		"GITHUB_REPOSITORY=" + user + "/" + j.repository, "GITHUB_REF_NAME=" + j.ref, "GITHUB_BASE_REF=" + j.base,
-		"GITHUB_OUTPUT=" + outputFile,
+		"GITHUB_OUTPUT=" + outputFile, "HOME=" + t.TempDir(),
 	})
+	for _, name := range []string{"GOCACHE", "GOENV", "GOMODCACHE"} { // by default, they are in the home folder
+		env = append(env, name+"="+strings.TrimSpace(s.run(t, temp, "go", "env", name)))
+	}
 	evaluate := func(text string) string { return j.expressions[expression.FindStringSubmatch(text)[1]] }
 	var log bytes.Buffer
 	for _, only := range workflow.Jobs {
+		for name, value := range only.Env {
+			env = append(env, name+"="+value)
+		}
 		for _, step := range only.Steps {
 			if step.Run == "" || slices.Contains(j.skip, step.Name) {
 				continue

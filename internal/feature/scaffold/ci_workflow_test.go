@@ -1,12 +1,16 @@
 package scaffold_test
 
 import (
+	"maps"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/goccy/go-yaml"
+
+	"atelier/internal/feature/scaffold"
 )
 
 // project is the root of this repository.
@@ -74,5 +78,41 @@ func TestRecipeCommentsOnlyOnANewPullRequest(t *testing.T) {
 	if !strings.Contains(export.If, "&& github.event.action == 'opened' &&") ||
 		!strings.HasSuffix(post.If, "&& steps."+export.ID+".outcome == 'success'") {
 		t.Errorf("an edit can post the checklist again:\n%s\n%s", export.If, post.If)
+	}
+}
+
+func TestJobCachesTheProgram(t *testing.T) {
+	commit := strings.Repeat("1", 40)
+	drafted, _ := scaffold.CI(fstest.MapFS{}, scaffold.CIOptions{Host: "github", Commit: commit})
+	job := parseWorkflow(t, string(drafted.File.New)).Jobs["check"]
+	find := func(action string) int {
+		i := slices.IndexFunc(job.Steps, func(s step) bool { return strings.HasPrefix(s.Uses, "actions/"+action+"@") })
+		if i < 0 {
+			t.Fatalf("the job doesn't use %s", action)
+		}
+		return i
+	}
+	first, last := find("cache/restore"), find("cache/save")
+	restore, save := job.Steps[first], job.Steps[last]
+
+	// The action includes the path in its lookup. In host mode, runner.temp is different in each run.
+	want := map[string]string{
+		"key":  "atelier-${{ runner.os }}-${{ runner.arch }}-${{ env.ATELIER_COMMIT }}",
+		"path": "~/.cache/atelier-job/${{ env.ATELIER_COMMIT }}",
+	}
+	if !maps.Equal(restore.With, want) || !maps.Equal(save.With, want) || job.Env["ATELIER_COMMIT"] != commit {
+		t.Errorf("with %v, the job restores %v, and saves %v", job.Env, restore.With, save.With)
+	}
+	if find("checkout") < last {
+		t.Error("the job has the files of a pull request before it saves the program")
+	}
+	for i, s := range job.Steps {
+		condition := ""
+		if first < i && i <= last {
+			condition = "steps." + restore.ID + ".outputs.cache-hit != 'true'"
+		}
+		if s.If != condition {
+			t.Errorf("the step %s%s has the condition %q, want %q", s.Name, s.Uses, s.If, condition)
+		}
 	}
 }

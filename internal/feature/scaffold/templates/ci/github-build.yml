@@ -1,17 +1,36 @@
+    env:
+      ATELIER_REPOSITORY: "" # fill in: https://HOST/OWNER/atelier.git
+      ATELIER_COMMIT: __COMMIT__
+    steps:
+      # The program is outside the checkout, and is saved before any file of a pull request is there.
+      - name: Restore atelier
+        id: cache
+        uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+        with: # the path must be the same in each run, and runner.temp isn't
+          path: ~/.cache/atelier-job/${{ env.ATELIER_COMMIT }}
+          key: atelier-${{ runner.os }}-${{ runner.arch }}-${{ env.ATELIER_COMMIT }}
       - name: Fetch atelier
+        if: steps.cache.outputs.cache-hit != 'true'
         env:
-          ATELIER_REPOSITORY: "" # fill in: https://HOST/OWNER/atelier.git
-          ATELIER_COMMIT: __COMMIT__
           ATELIER_TOKEN: ${{ secrets.ATELIER_TOKEN }} # only for a private copy
         run: |
           src=$RUNNER_TEMP/atelier
           # include fetch.sh
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
+        if: steps.cache.outputs.cache-hit != 'true'
         with:
           go-version-file: ${{ runner.temp }}/atelier/go.mod
           cache: false # its key would have to come from the checkout
-      - name: Build atelier # outside the checkout, so that a pull request can't change the program
+      - name: Build atelier
+        if: steps.cache.outputs.cache-hit != 'true'
         run: |
           cd "$RUNNER_TEMP/atelier"
-          GOWORK=off CGO_ENABLED=0 go build -trimpath -o "$RUNNER_TEMP/atelier-bin/" ./cmd/atelier
-          echo "$RUNNER_TEMP/atelier-bin" >> "$GITHUB_PATH"
+          GOWORK=off CGO_ENABLED=0 go build -trimpath -o "$HOME/.cache/atelier-job/$ATELIER_COMMIT/" ./cmd/atelier
+      - name: Save atelier
+        if: steps.cache.outputs.cache-hit != 'true'
+        uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+        with:
+          path: ~/.cache/atelier-job/${{ env.ATELIER_COMMIT }}
+          key: atelier-${{ runner.os }}-${{ runner.arch }}-${{ env.ATELIER_COMMIT }}
+      - name: Add atelier to the path
+        run: echo "$HOME/.cache/atelier-job/$ATELIER_COMMIT" >> "$GITHUB_PATH"

@@ -1,3 +1,4 @@
+    steps:
       - name: Download atelier
         env:
           ATELIER_RELEASE: __RELEASE__
