@@ -12,6 +12,8 @@ jobs:
   corpus:
     runs-on: ubuntu-latest
     timeout-minutes: 10
+    env:
+      GOWORK: "off" # otherwise, a go.work in a pull request can replace packages
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -20,12 +22,12 @@ jobs:
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version-file: go.mod
-      - name: Check the corpus
+      - name: Check the corpus # with -trimpath, Go's cache is also valid for a checkout at another path
         env:
           QUEUE: ${{ github.event.merge_group.base_sha }} # the base in a merge queue
-        run: go run ./cmd/atelier check --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"} ${QUEUE:+--since "$QUEUE"}
+        run: go run -trimpath ./cmd/atelier check --color always ${GITHUB_BASE_REF:+--since "origin/$GITHUB_BASE_REF"} ${QUEUE:+--since "$QUEUE"}
       - name: Build the site
-        run: go run ./cmd/atelier build --color always
+        run: go run -trimpath ./cmd/atelier build --color always
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -37,6 +39,9 @@ jobs:
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version-file: go.mod
+          cache-dependency-path: | # another key than in the job corpus, which can't use builds without -trimpath
+            go.sum
+            .ci/tools/go.sum
       - name: Test
         run: env -u GITHUB_ACTIONS .ci/run quick # the other job makes the annotations
       - name: Compile the examples, and look for data races

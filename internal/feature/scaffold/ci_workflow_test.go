@@ -116,3 +116,15 @@ func TestJobCachesTheProgram(t *testing.T) {
 		}
 	}
 }
+
+func TestCorpusJobBuildsTheSameAtEachPath(t *testing.T) {
+	job := parseWorkflow(t, readProjectFile(t, ".github/workflows/ci.yml")).Jobs["corpus"]
+	if job.Env["GOWORK"] != "off" {
+		t.Error("a go.work can change the program")
+	}
+	for _, s := range job.Steps {
+		if s.Run != "" && !strings.HasPrefix(s.Run, "go run -trimpath ") {
+			t.Errorf("the step %q compiles atelier again for each path", s.Name)
+		}
+	}
+}
