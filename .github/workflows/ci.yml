@@ -34,15 +34,25 @@ jobs:
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
-          fetch-depth: 0 # pages show when their document changed
+          fetch-depth: 0 # for the base, and pages show when their document changed
           persist-credentials: false
+      - name: Find out whether the program needs tests
+        id: changes
+        env:
+          BEFORE: ${{ github.event.merge_group.base_sha || github.event.before }} # without a pull request
+        run: |
+          base=${GITHUB_BASE_REF:+refs/remotes/origin/$GITHUB_BASE_REF}
+          .ci/needs-tests "${base:-$BEFORE}" | tee -a "$GITHUB_OUTPUT"
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
+        if: steps.changes.outputs.tests != 'false'
         with:
           go-version-file: go.mod
           cache-dependency-path: | # another key than in the job corpus, which can't use builds without -trimpath
             go.sum
             .ci/tools/go.sum
       - name: Test
+        if: steps.changes.outputs.tests != 'false'
         run: env -u GITHUB_ACTIONS .ci/run quick # the other job makes the annotations
       - name: Compile the examples, and look for data races
+        if: steps.changes.outputs.tests != 'false'
         run: env -u GITHUB_ACTIONS .ci/run examples race

@@ -3,6 +3,9 @@ package scaffold_test
 import (
 	"maps"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -126,5 +129,65 @@ func TestCorpusJobBuildsTheSameAtEachPath(t *testing.T) {
 		if s.Run != "" && !strings.HasPrefix(s.Run, "go run -trimpath ") {
 			t.Errorf("the step %q compiles atelier again for each path", s.Name)
 		}
+	}
+}
+
+// swapAndChange records a change of a document before the swap, the swap, and then one change per argument. For each
+// change, it prints its name and the output of the step in $STEP.
+const swapAndChange = `
+git init -q
+mkdir .ci tools domains
+cp "$PROJECT/.ci/needs-tests" .ci
+cp "$PROJECT/tools/program-files" tools
+touch domains/bundled.txt
+commit() { git add -A && git -c user.name=A -c user.email=a@example.org commit -qm change; }
+report() { echo "$1 $(bash -ec "$STEP" 2>/dev/null)"; }
+next() { git update-ref refs/remotes/origin/main HEAD; }
+commit
+export GITHUB_BASE_REF=main GITHUB_OUTPUT=/dev/null
+next; touch domains/ours.md; commit; report bundled
+next; rm domains/bundled.txt; commit; report swap
+for file; do
+  next; mkdir -p "$(dirname "$file")"; touch "$file"; commit; report "$file"
+done
+git tag origin/main; report tag
+GITHUB_BASE_REF=
+BEFORE=$(git rev-parse HEAD); export BEFORE
+touch domains/pushed.md; commit; report push
+BEFORE=0000000000000000000000000000000000000000; report first-push`
+
+func TestOnlyTheProgramStartsTestsAfterTheSwap(t *testing.T) {
+	if _, err := exec.LookPath("git"); err != nil || runtime.GOOS != "linux" {
+		t.Skip("needs Linux and git")
+	}
+	root, err := filepath.Abs(project)
+	if err != nil {
+		t.Fatal(err)
+	}
+	steps := parseWorkflow(t, readProjectFile(t, ".github/workflows/ci.yml")).Jobs["test"].Steps
+	changes := steps[1]
+	for _, s := range steps[2:] {
+		if s.If != "steps."+changes.ID+".outputs.tests != 'false'" {
+			t.Errorf("the step %s%s has the condition %q", s.Name, s.Uses, s.If)
+		}
+	}
+	shell := exec.Command("bash", "-ec", swapAndChange, "changes",
+		"domains/tools/a.md", "atelier.yaml", "docs/a.md", "go.work", "internal/a.go")
+	shell.Dir = t.TempDir()
+	shell.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + shell.Dir, "PROJECT=" + root, "STEP=" + changes.Run}
+	output, err := shell.CombinedOutput()
+	const want = `bundled tests=true
+swap tests=true
+domains/tools/a.md tests=false
+atelier.yaml tests=false
+docs/a.md tests=true
+go.work tests=true
+internal/a.go tests=true
+tag tests=true
+push tests=false
+first-push tests=true
+`
+	if err != nil || string(output) != want {
+		t.Errorf("%v:\n%s", err, output)
 	}
 }
