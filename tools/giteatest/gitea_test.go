@@ -35,6 +35,7 @@ type trial struct {
 	dir      string // the user's clone of the repository "rules"
 	workflow string // the text of the generated job
 	status   string // the name of the status that init says to require
+	patterns string // the files that init says to protect
 }
 
 func TestGitea(t *testing.T) {
@@ -53,6 +54,7 @@ func TestGitea(t *testing.T) {
 		{"all links work", tr.links},
 		{"14 errors are in the log and block the merge", tr.red},
 		{"the recipe posts the checklist", tr.comment},
+		{"the printed patterns block a second workflow", tr.secondWorkflow},
 		{"a private release needs its token", tr.private},
 		{"a wrong checksum fails the job", tr.wrongChecksum},
 		{"an atelier from a clone writes a job that builds it", tr.fromClone},
@@ -167,6 +169,7 @@ func (tr *trial) green(t *testing.T) {
 	write(t, filepath.Join(tr.dir, filepath.Dir(principle), "open.sh"), "echo the gate is open\n")
 	said := tr.run(t, tr.dir, tr.atelier, "init", "--ci", "gitea", corpus)
 	tr.status = firstMatch(t, `require the status "(.*)"`, said)
+	tr.patterns = firstMatch(t, `"Protected file patterns" to:\s+(\S+)`, said)
 	tr.workflow = read(t, tr.dir+"/.gitea/workflows/atelier.yml")
 	tr.push(t, tr.dir)
 	log, err := tr.runJob(t, tr.checkJob("main"))
@@ -240,13 +243,34 @@ func (tr *trial) red(t *testing.T) {
 
 	commit := tr.git(t, tr.dir, "rev-parse", "HEAD")
 	tr.api(t, "POST", rules+"/statuses/"+commit, object{"context": tr.status, "state": "failure"}, nil)
-	eventually(t, "Gitea refuses the merge because of the status", func() bool {
-		status, response := tr.request(t, "POST", tr.url+"/api/v1"+rules+"/pulls/1/merge", "application/json", []byte(`{"Do": "merge"}`))
+	tr.awaitRefusal(t, 1, "required status checks")
+}
+
+// awaitRefusal tries to merge a pull request, until Gitea refuses that for a reason.
+func (tr *trial) awaitRefusal(t *testing.T, number int, reason string) {
+	url := fmt.Sprintf("%s/api/v1%s/pulls/%d/merge", tr.url, rules, number)
+	eventually(t, "Gitea refuses the merge with: "+reason, func() bool {
+		status, response := tr.request(t, "POST", url, "application/json", []byte(`{"Do": "merge"}`))
 		if status < 300 {
-			t.Fatal("Gitea merged the pull request")
+			t.Fatalf("Gitea merged pull request %d", number)
 		}
-		return strings.Contains(response, "required status checks")
+		return strings.Contains(response, reason)
 	})
+}
+
+// secondWorkflow requires no status, as if the second workflow had reported a green one.
+func (tr *trial) secondWorkflow(t *testing.T) {
+	protection := object{"enable_status_check": false, "protected_file_patterns": tr.patterns}
+	tr.api(t, "PATCH", rules+"/branch_protections/main", protection, nil)
+	for i, name := range []string{"second.yml", `quoted".yml`} {
+		branch := fmt.Sprint("workflow-", i)
+		tr.git(t, tr.dir, "switch", "--quiet", "--create", branch, "main")
+		write(t, tr.dir+"/.gitea/workflows/"+name, tr.workflow)
+		tr.push(t, tr.dir)
+		var pull struct{ Number int }
+		tr.api(t, "POST", rules+"/pulls", object{"title": "Add a workflow", "head": branch, "base": "main"}, &pull)
+		tr.awaitRefusal(t, pull.Number, "Changed protected files")
+	}
 }
 
 func (tr *trial) comment(t *testing.T) {

@@ -20,6 +20,10 @@ const (
 	giteaWorkflows  = ".gitea/workflows"
 	workflowName    = "/atelier.yml"
 	gitlabJob       = ".gitlab/atelier.yml"
+
+	// protectedPatterns cover all workflows, because a second one can report the same status. Gitea matches a path
+	// as git prints it, so a path with an unusual character starts with a quotation mark.
+	protectedPatterns = `.gitea/**;.github/**;"**`
 )
 
 // These patterns match texts that mean the same in a shell, in YAML, and in a workflow.
@@ -98,10 +102,18 @@ func placeJob(repository fs.FS, host string) CIJob {
 		if hasFiles(repository, githubWorkflows) && !hasFiles(repository, giteaWorkflows) {
 			job.File.Path = githubWorkflows + workflowName
 		}
-		job.Next = []string{"commit the file", `to block merges, require the status "atelier / check (pull_request)"`}
+		job.Next = []string{
+			"commit the file",
+			`to block merges, require the status "atelier / check (pull_request)"`,
+			`block outdated branches, and set "Protected file patterns" to:` + "\n  " + protectedPatterns,
+		}
 	default:
 		job.File.Path = githubWorkflows + workflowName
-		job.Next = []string{"commit the file", `to block merges, require the status "check"`}
+		job.Next = []string{
+			"commit the file",
+			`to block merges, require the status "check"`,
+			"require up-to-date branches, and a code owner's review for /.github/",
+		}
 		if hasFiles(repository, giteaWorkflows) {
 			job.Warnings = []string{
 				"Gitea won't run this file, because " + giteaWorkflows + " exists; for Gitea, use --ci gitea",
