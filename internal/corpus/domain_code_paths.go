@@ -27,8 +27,8 @@ func (c *Corpus) Scope(d *Domain) []string {
 		return globs
 	}
 	globs := xslices.Filter(d.First.DeclaredPaths(), func(glob string) bool { return config.GlobProblem(glob) == "" })
-	if len(globs) == 0 && d.IsLanguage() {
-		return c.LanguageOf(d.First).Patterns
+	if l := c.LanguageOf(d.First); l != nil && len(globs) == 0 {
+		return l.Patterns
 	}
 	return globs
 }

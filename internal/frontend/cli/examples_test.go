@@ -38,8 +38,8 @@ func TestExamples(t *testing.T) {
 		}
 		for _, fence := range parse.Bytes(page, text).Fences {
 			for line := range strings.Lines(fence.Text) {
-				// In the help, examples are indented.
-				if example.MatchString(line) && (fence.Language != "text" || line[0] == ' ') {
+				// In the help, examples are indented. In a session, such a line is output.
+				if example.MatchString(line) && fence.Language != "console" && (fence.Language != "text" || line[0] == ' ') {
 					command, _, _ := strings.Cut(line, " #")
 					lines[strings.TrimSpace(command)] = true
 				}
