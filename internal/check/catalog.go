@@ -1,17 +1,16 @@
 package check
 
 import (
-	"io/fs"
 	"slices"
 	"strings"
+
+	"atelier/docs"
 )
 
 // A Catalog is what one package adds to the check. The core has one, and so has each feature with rules.
 type Catalog struct {
-	// Rules are listed without their pages.
+	// Rules are listed without their pages, which are in [docs.RulePages].
 	Rules []*Rule
-	// Pages has the page of each rule: doc/link-dangling.md for link/dangling.
-	Pages fs.FS
 	// Extensions add findings to the rules of other catalogs, by the name of the rule. An extension
 	// runs after the Corpus function of its rule.
 	Extensions map[string]func(*Pass)
@@ -23,8 +22,8 @@ func Combine(catalogs ...Catalog) []*Rule {
 	for _, catalog := range catalogs {
 		for _, listed := range catalog.Rules {
 			rule := *listed
-			name := "doc/" + strings.ReplaceAll(rule.Name, "/", "-") + ".md"
-			page, _ := fs.ReadFile(catalog.Pages, name) // a test checks that it exists
+			name := "rules/" + strings.ReplaceAll(rule.Name, "/", "-") + ".md"
+			page, _ := docs.RulePages.ReadFile(name) // a test checks that it exists
 			rule.Page = string(page)
 			for _, other := range catalogs {
 				rule.Corpus = inSequence(rule.Corpus, other.Extensions[rule.Name])

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,36 +14,26 @@ import (
 
 const docs = "../../../docs/"
 
-// TestRulesPage checks that docs/rules.md lists every rule, and that the folder
-// docs/rules has their pages. With -update, it writes both.
+// TestRulesPage checks that docs/rules.md lists every rule, and that each page in docs/rules has a rule. With -update,
+// it writes the list.
 func TestRulesPage(t *testing.T) {
-	want := map[string]string{docs + "rules.md": rulesPage(workspace.CheckRules())}
-	for _, r := range workspace.CheckRules() {
-		want[docs+pageOf(r)] = r.Page
-	}
-	existing, err := filepath.Glob(docs + "rules/*.md")
+	all := workspace.CheckRules()
+	pages, err := filepath.Glob(docs + "rules/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range existing {
-		if want[path] != "" {
-			continue
+	for _, page := range pages {
+		if !slices.ContainsFunc(all, func(r *check.Rule) bool { return docs+pageOf(r) == filepath.ToSlash(page) }) {
+			t.Errorf("%s is the page of no rule", page)
 		}
-		if !*update {
-			t.Errorf("%s is the page of no rule", path)
-		} else if err := os.Remove(path); err != nil {
+	}
+	if *update {
+		if err := os.WriteFile(docs+"rules.md", []byte(rulesPage(all)), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for path, text := range want {
-		if *update {
-			if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if got, err := os.ReadFile(path); err != nil || string(got) != text {
-			t.Errorf("%s is outdated; run go test ./internal/check/rules -run TestRulesPage -update", path)
-		}
+	if got, err := os.ReadFile(docs + "rules.md"); err != nil || string(got) != rulesPage(all) {
+		t.Error("docs/rules.md is outdated; run go test ./internal/check/rules -run TestRulesPage -update")
 	}
 }
 

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"embed"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,11 +16,8 @@ import (
 	"atelier/internal/parse"
 )
 
-//go:embed doc/*.md
-var pages embed.FS
-
 // Checks are the rules of the core.
-var Checks = check.Catalog{Rules: withTiers(), Pages: pages}
+var Checks = check.Catalog{Rules: withTiers()}
 
 // withTiers returns the rules in the catalog, each with the tier that lists it.
 func withTiers() []*check.Rule {

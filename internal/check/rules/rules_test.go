@@ -33,7 +33,7 @@ func TestCatalog(t *testing.T) {
 	}
 }
 
-var update = flag.Bool("update", false, "rewrite the expected findings of the cases, and the pages in docs/")
+var update = flag.Bool("update", false, "rewrite the expected findings of the cases, and the list in docs/rules.md")
 
 func TestBaseCorpus(t *testing.T) {
 	for _, d := range checktest.Findings(t, checktest.Base(), checktest.WithOptIn(workspace.CheckRules())) {

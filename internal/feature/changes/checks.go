@@ -1,18 +1,12 @@
 package changes
 
 import (
-	"embed"
-
 	"atelier/internal/base/diag"
 	"atelier/internal/check"
 )
 
-//go:embed doc/*.md
-var rulePages embed.FS
-
 // Checks are the rules for a change, which compare a corpus with its base.
 var Checks = check.Catalog{
-	Pages: rulePages,
 	Rules: []*check.Rule{
 		{
 			Name:     "change/deleted-input",

@@ -1,18 +1,12 @@
 package generate
 
 import (
-	"embed"
-
 	"atelier/internal/base/diag"
 	"atelier/internal/check"
 )
 
-//go:embed doc/*.md
-var rulePages embed.FS
-
 // Checks are the rules for generated blocks and agent files.
 var Checks = check.Catalog{
-	Pages: rulePages,
 	Rules: []*check.Rule{
 		{
 			Name:     "generated/markers",

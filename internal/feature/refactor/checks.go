@@ -1,18 +1,12 @@
 package refactor
 
 import (
-	"embed"
-
 	"atelier/internal/base/diag"
 	"atelier/internal/check"
 )
 
-//go:embed doc/*.md
-var rulePages embed.FS
-
 // Checks are the rules for former names.
 var Checks = check.Catalog{
-	Pages: rulePages,
 	Rules: []*check.Rule{
 		{
 			Name:     "former/cited",

@@ -1,18 +1,12 @@
 package review
 
 import (
-	"embed"
-
 	"atelier/internal/base/diag"
 	"atelier/internal/check"
 )
 
-//go:embed doc/*.md
-var rulePages embed.FS
-
 // Checks are the rules for exceptions and for the ids of violations.
 var Checks = check.Catalog{
-	Pages: rulePages,
 	Rules: []*check.Rule{
 		{
 			Name:     "review/exception",

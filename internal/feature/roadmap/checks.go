@@ -1,18 +1,12 @@
 package roadmap
 
 import (
-	"embed"
-
 	"atelier/internal/base/diag"
 	"atelier/internal/check"
 )
 
-//go:embed doc/*.md
-var rulePages embed.FS
-
 // Checks are the rules for the roadmap and phase.json.
 var Checks = check.Catalog{
-	Pages: rulePages,
 	Rules: []*check.Rule{
 		{
 			Name:     "roadmap/missing-deliverable",

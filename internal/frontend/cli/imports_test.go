@@ -27,6 +27,7 @@ var layers = []struct {
 	folder string
 	layer  layer
 }{
+	{"docs", baseLayer},
 	{"internal/base", baseLayer},
 	{"internal/parse", parseLayer},
 	{"internal/corpus", corpusLayer},
