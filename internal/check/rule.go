@@ -12,9 +12,11 @@ import (
 type Rule struct {
 	// Name is "group/what-it-flags". It is never reused for something else.
 	Name string
-	// Severity is the default severity of the rule's findings.
+	// Severity is the usual severity of the rule's findings. A single finding may be milder.
 	Severity diag.Severity
-	// Tier says which errors withhold the findings.
+	// CanFail means that some findings are errors, although Severity is lower.
+	CanFail bool
+	// Tier says which errors withhold the findings. A single finding may have another one.
 	Tier diag.Tier
 	// Blocks says which generators refuse to run after an error of the rule.
 	Blocks Blocks
@@ -68,6 +70,22 @@ type Input struct {
 func (r *Rule) Group() string {
 	group, _, _ := strings.Cut(r.Name, "/")
 	return group
+}
+
+// MaxSeverity returns the highest severity of the rule's findings, unless the settings choose one.
+func (r *Rule) MaxSeverity() diag.Severity {
+	if r.CanFail {
+		return diag.Error
+	}
+	return r.Severity
+}
+
+// ListedSummary returns the summary for a list that shows [Rule.MaxSeverity].
+func (r *Rule) ListedSummary() string {
+	if r.CanFail {
+		return r.Summary + " (usual severity: " + r.Severity.String() + ")"
+	}
+	return r.Summary
 }
 
 // A DocumentFunc is the part of a rule that checks one document.

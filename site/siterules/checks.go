@@ -13,6 +13,7 @@ var Checks = check.Catalog{
 			Name:     "site/address-taken",
 			Summary:  "the URL of a document, file, or alias is already in use",
 			Severity: diag.Warning,
+			CanFail:  true,
 			Tier:     diag.TierIndependent,
 			Corpus:   siteAddressTaken,
 		},

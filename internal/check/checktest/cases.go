@@ -24,6 +24,7 @@
 //
 // "-- want --" lists the errors and warnings of every rule, and the infos of the case's own
 // rule. This shows whether one mistake produces only one finding.
+// An empty section makes the case quiet, and -update refuses to fill it.
 // Findings of one group are listed one by one, though a user sees them as one.
 
 package checktest
@@ -148,14 +149,16 @@ func RunCases(t *testing.T, catalog check.Catalog, rules []*check.Rule, update b
 				t.Errorf("rule %s has no cases; write some in %s", rule.Name, folder)
 			}
 			fired := false
+			ran := 0 // -run can choose fewer cases
 			for _, name := range cases {
 				t.Run(strings.TrimSuffix(filepath.Base(name), ".txtar"), func(t *testing.T) {
+					ran++
 					if runCase(t, name, rule, rules, update) {
 						fired = true
 					}
 				})
 			}
-			if len(cases) > 0 && !fired {
+			if ran > 0 && ran == len(cases) && !fired {
 				t.Errorf("no case in %s has a finding of %s; add a case with the mistake. %s.",
 					folder, rule.Name, withheld)
 			}
@@ -203,7 +206,7 @@ func unquoted(f txtar.File) (string, []byte) {
 }
 
 // runCase runs one case and reports whether the rule fired in it.
-func runCase(t *testing.T, name string, rule *check.Rule, rules []*check.Rule, update bool) bool {
+func runCase(t testing.TB, name string, rule *check.Rule, rules []*check.Rule, update bool) bool {
 	archive, err := txtar.ParseFile(name)
 	if err != nil {
 		t.Fatal(err)
@@ -215,12 +218,14 @@ func runCase(t *testing.T, name string, rule *check.Rule, rules []*check.Rule, u
 		}
 	}
 	want := ""
+	isQuiet := false
 	revealed := ""
 	fixed := map[string][]byte{}
 	for _, f := range archive.Files {
 		switch {
 		case f.Name == "want":
 			want = string(f.Data)
+			isQuiet = strings.TrimSpace(want) == ""
 		case f.Name == "revealed":
 			revealed = string(f.Data)
 		case strings.HasPrefix(f.Name, "fixed/"):
@@ -246,6 +251,11 @@ func runCase(t *testing.T, name string, rule *check.Rule, rules []*check.Rule, u
 		}
 	}
 	gotFixed := fix(t, tree, findings, rule, rules)
+	requireListedErrors(t, tree, findings, rules)
+	if update && isQuiet && got.Len() > 0 {
+		t.Fatalf("the case expects no finding, so -update doesn't change it. "+
+			"If these findings are right, delete its line \"-- want --\" first:\n%s", got.String())
+	}
 	if update {
 		rewrite(t, name, archive, got.String(), gotRevealed, gotFixed)
 		return fired
@@ -260,6 +270,19 @@ func runCase(t *testing.T, name string, rule *check.Rule, rules []*check.Rule, u
 		t.Errorf("findings that the fixes bring to light (-want +got):\n%s", diff)
 	}
 	return fired
+}
+
+// requireListedErrors fails if a rule reports an error by default, although the list of rules says that it can't.
+func requireListedErrors(t testing.TB, tree map[string][]byte, findings []*diag.Diagnostic, rules []*check.Rule) {
+	for _, r := range rules {
+		isError := func(d *diag.Diagnostic) bool { return d.Rule == r.Name && d.Severity == diag.Error }
+		if r.MaxSeverity() == diag.Error || !slices.ContainsFunc(findings, isError) {
+			continue
+		}
+		if _, isSet := Load(t, tree, rules).Config.SeverityOf(r.Name); !isSet {
+			t.Errorf("%s reports an error; set CanFail in its catalog", r.Name)
+		}
+	}
 }
 
 func text(files map[string][]byte) map[string]string {
@@ -308,7 +331,7 @@ func change(tree map[string][]byte, comment string) error {
 // fix applies the safe fixes of the rule and returns the files that change. The
 // rule must be silent afterwards about what it fixed.
 func fix(
-	t *testing.T, tree map[string][]byte, findings []*diag.Diagnostic, rule *check.Rule, rules []*check.Rule,
+	t testing.TB, tree map[string][]byte, findings []*diag.Diagnostic, rule *check.Rule, rules []*check.Rule,
 ) map[string][]byte {
 	edits := map[string][]diag.Edit{}
 	fixes := 0
@@ -347,7 +370,7 @@ func fix(
 }
 
 // rewrite writes the case with what was found.
-func rewrite(t *testing.T, name string, a *txtar.Archive, want, revealed string, fixed map[string][]byte) {
+func rewrite(t testing.TB, name string, a *txtar.Archive, want, revealed string, fixed map[string][]byte) {
 	a.Files = slices.DeleteFunc(a.Files, func(f txtar.File) bool {
 		return f.Name == "want" || f.Name == "revealed" || strings.HasPrefix(f.Name, "fixed/")
 	})

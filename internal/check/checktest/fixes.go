@@ -14,7 +14,7 @@ import (
 
 // fixAll applies the safe fixes of all rules to a tree, as check --fix does, and
 // checks that no fix is left and that each file keeps its form. It returns the new findings.
-func fixAll(t *testing.T, tree map[string][]byte, before []*diag.Diagnostic, rules []*check.Rule) (revealed string) {
+func fixAll(t testing.TB, tree map[string][]byte, before []*diag.Diagnostic, rules []*check.Rule) (revealed string) {
 	t.Helper()
 	fixable := false
 	for _, d := range before {
@@ -44,7 +44,7 @@ func fixAll(t *testing.T, tree map[string][]byte, before []*diag.Diagnostic, rul
 
 // keepsForm checks that a fix keeps the byte-order mark, the line endings, and a missing
 // final newline.
-func keepsForm(t *testing.T, name string, before, after []byte) {
+func keepsForm(t testing.TB, name string, before, after []byte) {
 	t.Helper()
 	bom := []byte(source.BOM)
 	if bytes.HasPrefix(before, bom) != bytes.HasPrefix(after, bom) {

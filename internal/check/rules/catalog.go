@@ -16,13 +16,15 @@ var (
 )
 
 // catalog lists every rule by its tier: an error withholds the findings of later tiers
-// at the same place.
+// at the same place. The severity and the tier are those of a usual finding. If a rule sets them on single findings,
+// its function has the reason, and CanFail says whether the result can be an error.
 var catalog = []struct {
 	tier  diag.Tier
 	rules []*check.Rule
 }{
 	{diag.TierSource, []*check.Rule{
 		{Name: "markdown/duplicate-text", Severity: diag.Warning, Heuristic: true, Document: markdownDuplicateText,
+			CanFail: true,
 			Blocks:  bothInFiles,
 			Summary: "a document has the same text twice"},
 		{Name: "source/conflict-marker", Severity: diag.Error, Corpus: forward,
@@ -91,6 +93,7 @@ var catalog = []struct {
 			Blocks:  bothInFiles,
 			Summary: "a document, an id, or a violation has two rows"},
 		{Name: "principle/malformed-heading", Severity: diag.Info,
+			CanFail:  true,
 			Blocks:   bothInFiles,
 			Document: eachDefinitionSet(principleMalformedHeading),
 			Summary:  "the heading of a principle doesn't have the form “### P4. Title”"},
@@ -167,11 +170,13 @@ var catalog = []struct {
 		{Name: "trace/missing-sentence", Severity: diag.Info, Document: eachDomain(traceMissingSentence),
 			Summary: "a principle has a trace row, but no “derives from” sentence"},
 		{Name: "trace/missing-table", Severity: diag.Info, Document: fromSchema,
+			CanFail: true,
 			Summary: "a domain has principles but no trace table"},
 		{Name: "trace/prose-mismatch", Severity: diag.Error, Document: eachDomain(traceProseMismatch),
 			Blocks:  bothForTraces,
 			Summary: "a principle's text and its trace row name different core principles"},
 		{Name: "violation/missing-table", Severity: diag.Info, Document: fromSchema,
+			CanFail: true,
 			Summary: "a document in a domain has no violation table"},
 	}},
 	{diag.TierLinks, []*check.Rule{
@@ -186,6 +191,7 @@ var catalog = []struct {
 		{Name: "link/outside-root", Severity: diag.Error, Document: eachLink(linkOutsideRoot),
 			Summary: "a link or path points outside the corpus"},
 		{Name: "link/malformed", Severity: diag.Warning, Document: linkMalformed,
+			CanFail: true,
 			Summary: "text looks like a link, but readers can't follow it"},
 		{Name: "link/text-mismatch", Severity: diag.Error, Heuristic: true, Document: linkTextMismatch,
 			Summary: "the text of a link names something other than its target"},
@@ -195,6 +201,7 @@ var catalog = []struct {
 			Corpus:  eachListed(manifestFrontMatterMismatch),
 			Summary: "a document's front matter and its row in the manifest disagree"},
 		{Name: "manifest/missing", Severity: diag.Info, Corpus: manifestMissing,
+			CanFail:        true,
 			MeansUnchecked: true,
 			Summary:        "the corpus has no manifest, or the manifest has no “Since” column"},
 		{Name: "manifest/stale-status", Severity: diag.Warning, Corpus: manifestStaleStatus,

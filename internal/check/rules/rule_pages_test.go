@@ -51,14 +51,14 @@ func rulesPage(all []*check.Rule) string {
 			groups++
 			fmt.Fprintf(&tables, "\n## %s\n\n| Rule | Severity | Finds |\n| --- | --- | --- |\n", group)
 		}
-		fmt.Fprintf(&tables, "| [%s](%s) | %s | %s |\n", r.Name, pageOf(r), r.Severity, strings.ReplaceAll(r.Summary, "|", `\|`))
+		fmt.Fprintf(&tables, "| [%s](%s) | %s | %s |\n", r.Name, pageOf(r), r.MaxSeverity(), strings.ReplaceAll(r.ListedSummary(), "|", `\|`))
 	}
 	return fmt.Sprintf(`# Check rules
 
 %[1]satelier check%[1]s has %[2]d check rules in %[3]d groups. Each one has a page with an example. To read it in a terminal, run a
 command such as %[1]satelier explain link/dangling%[1]s.
 
-Some findings are milder than their rule. You can [set one severity](settings.md#severity) for a whole rule or group, and [ignore a single finding](check.md#ignore-a-finding).
+The list shows the highest severity of each rule, so a single finding may be milder. You can [set one severity](settings.md#severity) for a whole rule or group, and [ignore a single finding](check.md#ignore-a-finding).
 
 The first example on each page contains the mistake, and the second one doesn't. Most examples are the file
 %[1]sdomains/sample/first-principles.md%[1]s of a small corpus. If an example has several files, each starts with a line such as

@@ -18,12 +18,13 @@ func TestCatalog(t *testing.T) {
 	all := checktest.WithOptIn(workspace.CheckRules())
 	for i, r := range all {
 		for need, ok := range map[string]bool{
-			"a name of the form group/what-it-flags":                    name.MatchString(r.Name),
-			"a unique name, in sorted order":                            i == 0 || all[i-1].Name < r.Name,
-			"a severity":                                                r.Severity != diag.Off,
-			"a summary without a period":                                r.Summary != "" && !strings.HasSuffix(r.Summary, "."),
-			"a function":                                                r.Corpus != nil || r.Document != nil,
-			"a page that starts with its name":                          strings.HasPrefix(r.Page, "# "+r.Name+"\n"),
+			"a name of the form group/what-it-flags": name.MatchString(r.Name),
+			"a unique name, in sorted order":         i == 0 || all[i-1].Name < r.Name,
+			"a severity":                             r.Severity != diag.Off,
+			"a tier":                                 r.Tier != 0,
+			"a summary without a period":             r.Summary != "" && !strings.HasSuffix(r.Summary, "."),
+			"a function":                             r.Corpus != nil || r.Document != nil,
+			"a page that starts with its name":       strings.HasPrefix(r.Page, "# "+r.Name+"\n"),
 			"the sections What it flags, Why, Example, and Use instead": sections.MatchString(r.Page),
 		} {
 			if !ok {

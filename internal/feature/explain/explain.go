@@ -20,7 +20,11 @@ import (
 func Rule(rules []*check.Rule, name string) string {
 	for _, r := range rules {
 		if r.Name == name {
-			return wrapMarkdown(fmt.Sprintf("%s\n\nSeverity: %s\n", strings.TrimRight(r.Page, "\n"), r.Severity))
+			severity := r.Severity.String()
+			if r.CanFail {
+				severity += ", or error for some findings"
+			}
+			return wrapMarkdown(fmt.Sprintf("%s\n\nSeverity: %s\n", strings.TrimRight(r.Page, "\n"), severity))
 		}
 	}
 	return ""
@@ -31,7 +35,7 @@ func Group(rules []*check.Rule, name string) string {
 	var p page
 	for _, r := range rules {
 		if r.Group() == name {
-			p.hanging("", "    ", fmt.Sprintf("%s (%s): %s", r.Name, r.Severity, r.Summary))
+			p.hanging("", "    ", fmt.Sprintf("%s (%s): %s", r.Name, r.MaxSeverity(), r.ListedSummary()))
 		}
 	}
 	return p.out.String()

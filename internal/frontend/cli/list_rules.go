@@ -49,11 +49,11 @@ func (o *rulesOptions) listRules() error {
 			b.WriteByte('\n')
 		}
 		name := o.useColor().Paint("1", fmt.Sprintf("%-*s", width, r.Name))
-		summary := r.Summary
+		summary := r.ListedSummary()
 		if o.env.stdoutTTY {
 			summary = plaintext.Wrap(summary, width+len("  warning  "), strings.Repeat(" ", width+len("  warning  ")))
 		}
-		fmt.Fprintf(&b, "%s  %-7s  %s\n", name, r.Severity, summary)
+		fmt.Fprintf(&b, "%s  %-7s  %s\n", name, r.MaxSeverity(), summary)
 	}
 	return o.print(b.String())
 }
@@ -70,7 +70,7 @@ func (o *rulesOptions) encodeRules() error {
 		Rules  []rule `json:"rules"`
 	}{Schema: 1, Rules: []rule{}}
 	for _, r := range workspace.CheckRules() {
-		out.Rules = append(out.Rules, rule{r.Name, r.Severity.String(), r.Summary, r.Page})
+		out.Rules = append(out.Rules, rule{r.Name, r.MaxSeverity().String(), r.ListedSummary(), r.Page})
 	}
 	return o.printJSON(out)
 }
