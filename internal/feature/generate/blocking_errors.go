@@ -11,23 +11,49 @@ import (
 	"atelier/internal/parse"
 )
 
-// Each rule declares how far its errors reach: see [check.Blocks]. This file decides whether an error is that near.
+// Each rule declares how far its errors reach: see [check.Blocks]. An error blocks a generator if that reach includes
+// its place. The functions matrixReach and checklistReach return the smallest reach that does.
 
 func blocksMatrix(c *corpus.Corpus, d *diag.Diagnostic, blocks check.Blocks) bool {
+	return !isUnreadPage(c, d) && blocks.Matrix >= matrixReach(c, d)
+}
+
+func blocksChecklists(c *corpus.Corpus, d *diag.Diagnostic, blocks check.Blocks) bool {
+	return !isUnreadPage(c, d) && blocks.Checklists >= checklistReach(c, d)
+}
+
+func matrixReach(c *corpus.Corpus, d *diag.Diagnostic) check.Reach {
 	document := c.Document(d.File.Path)
-	if document == nil || blocks.Matrix == check.Anywhere {
-		return blocks.Matrix == check.Anywhere && !isUnreadPage(document, d)
+	if document == nil {
+		return check.Anywhere
 	}
 	at := d.Span.Start
 	row := document.TraceTable.RowAt(at)
 	inReason := row != nil && row.Why != "" && row.WhyCell.Span.Contains(at)
-	if (row != nil && !inReason) || isDerivedCore(document, at) {
-		return blocks.Matrix >= check.InContent
-	}
-	definesPrinciples := document == c.Core || config.DomainOf(document.Path) != ""
-	isInput := definesPrinciples || document == c.Matrix || document.Kind == corpus.KindGenerated
 	inViolation := document.ViolationRowAt(d.File.LineSpan(d.File.Line(at)).Start) != nil
-	return isInput && !inViolation && blocks.Matrix == check.InFiles
+	definesPrinciples := document == c.Core || config.DomainOf(document.Path) != ""
+	switch {
+	case row != nil && !inReason, isDerivedCore(document, at):
+		return check.InContent
+	case inViolation: // the matrix doesn't depend on it
+		return check.Anywhere
+	case definesPrinciples, document == c.Matrix, document.Kind == corpus.KindGenerated:
+		return check.InFiles
+	}
+	return check.Anywhere
+}
+
+func checklistReach(c *corpus.Corpus, d *diag.Diagnostic) check.Reach {
+	document := c.Document(d.File.Path)
+	switch {
+	case document == nil, document.Kind == corpus.KindManifest, document.Kind == corpus.KindGenerated:
+		return check.InFiles
+	case !reads(document):
+		return check.Anywhere
+	case slices.ContainsFunc(document.ReferencesIn(d.Span), namesEntry):
+		return check.InFiles
+	}
+	return check.InContent
 }
 
 // isDerivedCore reports whether an offset is in a core principle that a "derives from" sentence lists.
@@ -40,24 +66,10 @@ func isDerivedCore(d *corpus.Document, at int) bool {
 	return slices.ContainsFunc(defs[i].Section.DerivesFrom, func(m *parse.Mention) bool { return m.Span.Contains(at) })
 }
 
-// isUnreadPage reports whether an error is about an unreadable page that can't have principles or blocks. The document
-// is nil if the file isn't one.
-func isUnreadPage(document *corpus.Document, d *diag.Diagnostic) bool {
-	return d.Rule == "source/unreadable" && document != nil && document.IsOrdinaryPage()
-}
-
-// blocksChecklists is true for an undefined principle in a document of a domain, for example, but not in a runbook.
-func blocksChecklists(c *corpus.Corpus, d *diag.Diagnostic, blocks check.Blocks) bool {
+// isUnreadPage reports whether an error is about an unreadable page that can't have principles or blocks.
+func isUnreadPage(c *corpus.Corpus, d *diag.Diagnostic) bool {
 	document := c.Document(d.File.Path)
-	switch {
-	case blocks.Checklists == check.Anywhere:
-		return !isUnreadPage(document, d)
-	case document == nil, document.Kind == corpus.KindManifest, document.Kind == corpus.KindGenerated:
-		return blocks.Checklists == check.InFiles
-	case blocks.Checklists == check.InContent && slices.ContainsFunc(document.ReferencesIn(d.Span), namesEntry):
-		return false
-	}
-	return reads(document) && blocks.Checklists != check.Nowhere
+	return d.Rule == "source/unreadable" && document != nil && document.IsOrdinaryPage()
 }
 
 // namesEntry reports whether a reference names an entry of a register. The checklists don't depend on those.
