@@ -15,8 +15,6 @@ type Violation struct {
 	Row      *parse.Row
 	// Span is the line of the row.
 	Span source.Span
-	// Anchor is the anchor of the heading above the table, or "".
-	Anchor string
 	// Text is the first cell, and Code lists its code spans.
 	Text string
 	Code []parse.Range
@@ -86,9 +84,6 @@ func (d *Document) violation(t *Table, row *parse.Row) *Violation {
 		Span:     row.Span,
 		Text:     t.Text(row, what),
 		Breach:   t.Cell(row, t.Schema.Columns[1].Name),
-	}
-	if t.Section != nil {
-		v.Anchor = t.Section.Anchor
 	}
 	prose := row.Cells[0].Prose
 	trimmed := strings.Index(prose.Text, v.Text)

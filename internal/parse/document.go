@@ -246,7 +246,6 @@ type Item struct {
 	Start int // offset of the list marker
 	Block *Block
 	Depth int
-	end   int // of the last text in an outer item, which may be followed by a closing fence
 }
 
 // A Fence is a code block.

@@ -65,10 +65,8 @@ type Mention struct {
 	// Pattern and Section are the qualifiers after a path, or nil.
 	Pattern *Qualifier
 	Section *Qualifier
-	// Previous is the mention before this one in a list ("P3, P4",
-	// "P5/P10"), and Slash says that a slash joins the two.
+	// Previous is the mention before this one in a list, such as "P3, P4" or "P5/P10".
 	Previous *Mention
-	Slash    bool
 	// Range is set if this mention ends a range, as in "C1–C8".
 	Range bool
 

@@ -11,9 +11,7 @@ import (
 // A group is a list of entries with a heading.
 type group[T any] struct {
 	ID, Title, URL string
-	// Introduction is the text between the heading and the entries, or "".
-	Introduction string
-	Entries      []T
+	Entries        []T
 }
 
 type groups[T any] []group[T]

@@ -199,7 +199,8 @@ func (c *Config) UsePlain(skipped []string) {
 // literal escapes the special characters of a glob.
 var literal = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "{", `\{`)
 
-// FormerNamesFile returns the path of the manifest. Plain Markdown has none, except to record former names.
+// FormerNamesFile returns the file for former names and acknowledged links. That is the manifest, or MANIFEST.md if the
+// settings have no manifest, as in plain Markdown.
 func (c *Config) FormerNamesFile() string { return cmp.Or(c.Manifest, "MANIFEST.md") }
 
 // PrinciplesFile is the name of the document that defines the principles of a domain.
