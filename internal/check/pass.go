@@ -111,7 +111,7 @@ func (p *Pass) Forward() []*diag.Diagnostic {
 	for _, problem := range p.runner.problems() {
 		if problem.Rule == p.rule.Name {
 			d := *problem
-			d.Weakens = strings.Contains(d.Hint, config.FileName) // a file can't be read, so the hint offers to exclude it
+			d.Weakens = strings.Contains(d.Hint, config.FileName) // it offers to exclude an unreadable file
 			p.Report(&d)
 		}
 	}

@@ -61,6 +61,35 @@ func (r *resolver) impliedScope(m *parse.Mention, inherited *scope) *scope {
 	return s
 }
 
+// alternativeInGuide returns the principle that a number may also mean if only the guide's title gives it a domain.
+// That is the one in the domain of an earlier path or link of its sentence. Otherwise, the result is nil.
+func (r *resolver) alternativeInGuide(m *parse.Mention, s *scope) *Principle {
+	if s.context.Len() == 0 || r.d.Sections == nil || r.d.Sections[0].Level != 1 ||
+		!r.d.Sections[0].Block.Span.Encloses(s.context) || hasTitleIn(m, s.domain) {
+		return nil
+	}
+	prose := m.Block.Prose
+	start := max(prose.Sentence(m.Start).Start, m.Start-maxSentenceLength)
+	var earlier []*Reference
+	for at := start; at < m.Start; at++ {
+		if link, ok := prose.InLink(at); ok {
+			earlier = append(earlier, r.d.byLink[link.Link])
+			at = link.End
+		}
+	}
+	for _, other := range m.Block.MentionsWithin(start, m.Start) {
+		if other.Path != "" {
+			earlier = append(earlier, r.d.Reference(other))
+		}
+	}
+	for _, ref := range slices.Backward(earlier) {
+		if other := r.pathScope(ref); other != nil && other.domain != nil && other.domain != s.domain {
+			return other.domain.Principle(m.Number)
+		}
+	}
+	return nil
+}
+
 // scopeByTitle returns the domain of the only principle that has the title after a number, or nil.
 func (r *resolver) scopeByTitle(m *parse.Mention) *scope {
 	title := r.knownTitleAfter(m)

@@ -19,6 +19,8 @@ type MatrixTable struct {
 	Document *Document
 	// Coverage has the rows of domains with a mark for each core principle.
 	Coverage []CoverageRow
+	// IsCoverage means that a row has a mark for each core principle, even if atelier can't verify them.
+	IsCoverage bool
 	// Unread has the rows that atelier can't compare with the traces.
 	Unread []*parse.Row
 	// HasUnreadTraces means that the table is in the principles matrix, and that an unread row names a principle.
@@ -84,6 +86,7 @@ func (d *Document) readMatrixTable(t *parse.Table, isTraced map[*Domain]bool) *M
 		}
 		named := d.namesIn(row.Cells)
 		coverage, isCoverage := d.readCoverage(row, columns)
+		out.IsCoverage = out.IsCoverage || isCoverage
 		if isCoverage && isTraced[coverage.Domain] {
 			out.Coverage = append(out.Coverage, coverage)
 			if len(columns) < len(d.corpus.Cores) { // the other marks may be below headers that atelier can't read

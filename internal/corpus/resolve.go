@@ -290,6 +290,8 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 	domain := r.d.Domain
 	if s == nil && domain != nil {
 		ref.Alternative = r.alternative(m)
+	} else if s != nil && r.d.Kind == KindGuide {
+		ref.Alternative = r.alternativeInGuide(m, s)
 	}
 	if s != nil {
 		r.scopes[m] = s

@@ -21,7 +21,7 @@ func IDs(m *parse.Mention) []string {
 	if m.RangeEnd < m.Number || m.RangeEnd-m.Number >= parse.MaxRange || m.Excess {
 		return nil
 	}
-	first, _, _ := strings.Cut(m.Text[len(m.Prefix)+1:], "..")
+	first, _ := m.RangeDigits()
 	width := 0 // D-007..012 keeps its zeros
 	if strings.HasPrefix(first, "0") {
 		width = len(first)

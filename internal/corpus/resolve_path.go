@@ -227,13 +227,9 @@ func (r *resolver) qualify(ref *Reference, m *parse.Mention) {
 			ref.Problem = NoAnchor
 		}
 	case m.Section != nil:
-		if ref.Target != nil {
-			for _, s := range ref.Target.Sections {
-				if s.Number == m.Section.Number {
-					ref.Anchor = s.Anchor
-					return
-				}
-			}
+		if s := ref.Target.NumberedSection(m.Section.Number); s != nil {
+			ref.Anchor = s.Anchor
+			return
 		}
 		ref.Status = Dangling
 		ref.Problem = NoAnchor
@@ -311,7 +307,9 @@ func (r *resolver) bare(m *parse.Mention) *Reference {
 	first, _, _ := strings.Cut(m.Path, "/")
 	isCheckedCrossLink := ref.CrossLink && r.c.named[first] == ""
 	isMissing := ref.Status != Resolved && ref.Problem != Outside
-	ref.mustExist = isMissing && r.isDocumentPath(m)
+	// The code span `domains/a/b §2` can only mean a document.
+	isQualified := m.InCode && strings.HasPrefix(m.After(), " ") && slices.Contains(r.c.roots, first)
+	ref.mustExist = isMissing && (isQualified || r.isDocumentPath(m))
 	if !isCheckedCrossLink && !ref.mustExist {
 		ref.Problem = NoProblem
 	}
@@ -354,7 +352,8 @@ func (r *resolver) nearMiss(m *parse.Mention, expanded string) string {
 var documentPathForm = regexp.MustCompile(`^(?:\.{0,2}/)*([^/]+)(?:/[\pL\pN_][^/]*)+\.md$`)
 
 // isDocumentPath reports whether a path can only mean a document of the corpus. It must end in .md, and start
-// with a collection or an existing domain.
+// with a collection or an existing domain. In a code span, it may start with any folder that has documents, unless the
+// tree is plain Markdown.
 //
 // For example, "billing/fees.md" is such a path if billing is a domain. It isn't one in the text of a link, whose
 // destination says what it means, or if the repository has its own file billing/fees.md.
@@ -365,7 +364,8 @@ func (r *resolver) isDocumentPath(m *parse.Mention) bool {
 	}
 	first := parts[1]
 	isCore := first == path.Base(r.c.CoreFolder()) && first != "."
-	if !slices.Contains(r.c.roots, first) && r.c.domainName[strings.ToLower(first)] == nil && !isCore {
+	hasDocuments := r.c.folders[first] && m.InCode && r.c.HasDomains() && strings.HasPrefix(m.Path, first)
+	if !slices.Contains(r.c.roots, first) && r.c.domainName[strings.ToLower(first)] == nil && !isCore && !hasDocuments {
 		return false
 	}
 	_, inLink := m.Block.Prose.InLink(m.Start)

@@ -1,6 +1,7 @@
 package parse
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -10,7 +11,7 @@ import (
 	"atelier/internal/base/source"
 )
 
-// An AccidentalList is a wrapped line of prose that happens to start with a list or heading marker.
+// An AccidentalList is a wrapped line of prose that happens to start with the marker of a list, a heading, or a quote.
 type AccidentalList struct {
 	// Marker is the text at Span, such as "1)" or "#".
 	Marker string
@@ -19,8 +20,8 @@ type AccidentalList struct {
 	Before source.Span
 }
 
-// interrupts reports whether a node is a list or heading that interrupts a sentence. Such a
-// line closes parentheses, bold text, or code of the line above. Outside of lists, it can
+// interrupts reports whether a node is a list, a heading, or a quote that interrupts a sentence.
+// Such a line closes parentheses, bold text, or code of the line above. Outside of lists, it can
 // also be a single item that continues the sentence.
 //
 // For example, with " / " for a line break:
@@ -54,10 +55,10 @@ func (d *Document) interrupts(n ast.Node) (AccidentalList, bool) {
 		return a, !endsInsideMarkup(text + beforeBlankLine(rest))
 	}
 	const enoughWords = 4 // shorter text is a label
-	inList := n.Parent().Kind() == ast.KindListItem
+	maybeNested := n.Parent().Kind() == ast.KindListItem && n.Kind() != ast.KindBlockquote
 	single := n.Kind() == ast.KindHeading || n.ChildCount() == 1
 	unfinished := len(strings.Fields(text)) >= enoughWords && !endsSentence(text)
-	return a, !inList && single && unfinished && continuesSentence(d.File.Text[at:], marker)
+	return a, !maybeNested && single && unfinished && continuesSentence(d.File.Text[at:], marker)
 }
 
 // beforeBlankLine returns the lines of a text up to the first one that has at most quote markers.
@@ -72,7 +73,7 @@ func beforeBlankLine(text string) string {
 	return text[:end]
 }
 
-// marker returns the marker of a list's first item or of a level-1 heading, or "".
+// marker returns the marker of a list's first item, of a level-1 heading, or of a quote, or "".
 func (d *Document) marker(n ast.Node) string {
 	src := d.File.Text
 	at := max(n.Pos(), 0)
@@ -81,6 +82,8 @@ func (d *Document) marker(n ast.Node) string {
 		if n.Level == 1 && atxHeading(src, n) {
 			return "#"
 		}
+	case *ast.Blockquote:
+		return ">"
 	case *ast.List:
 		if !n.IsOrdered() {
 			return string(n.Marker)
@@ -98,10 +101,21 @@ func endsSentence(text string) bool {
 	return text == "" || strings.ContainsRune(".:;!?)]}>|…\\", last)
 }
 
+// startsQuotation matches a capitalized word, a quotation mark, emphasis, or an alert.
+var startsQuotation = regexp.MustCompile(`^(?:\p{Lu}[\p{Ll} ]|["“'‘*_[\n]|$)`)
+
 // continuesSentence reports whether the text after a mark continues a sentence: it starts with a number
-// or a lowercase letter. After “#”, words are more often a comment in code.
+// or a lowercase letter. After “#”, words are more often a comment in code. “+” and “>” are also operators, so
+// almost anything can follow them.
 func continuesSentence(text, marker string) bool {
-	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(text[len(marker):], " \t"))
+	text = strings.TrimLeft(text[len(marker):], " \t")
+	first, _ := utf8.DecodeRuneInString(text)
+	switch marker {
+	case "+":
+		return true
+	case ">":
+		return !startsQuotation.MatchString(text)
+	}
 	return unicode.IsDigit(first) || (unicode.IsLower(first) && marker != "#")
 }
 

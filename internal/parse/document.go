@@ -292,8 +292,10 @@ type Link struct {
 	Label string
 	// Definition is the definition a reference link uses.
 	Definition *Link
-	Block      *Block
-	Generated  bool
+	// Section is the "§4" after the link, or nil.
+	Section   *Qualifier
+	Block     *Block
+	Generated bool
 	// At is the location of goldmark's node, see [NodeOffset].
 	At int
 	// lines covers a definition with its title.

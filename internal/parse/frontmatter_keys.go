@@ -12,6 +12,7 @@ import (
 
 	yamlast "github.com/goccy/go-yaml/ast"
 
+	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
@@ -28,6 +29,8 @@ type FrontMatter struct {
 	Aliases, Paths []FrontText
 	// Requirements are register ids. They have no block.
 	Requirements []*Mention
+	// RequirementProblems are about the values of that key that aren't ids. Other tools use the key too.
+	RequirementProblems []*diag.Diagnostic
 	// Order is the position in the navigation, or nil.
 	Order *float64
 	// Draft means "published: false", or "draft" with any value but false. In invalid YAML, either key is enough.
@@ -149,10 +152,13 @@ func (r *frontReader) read(pair *yamlast.MappingValueNode) {
 	case "paths":
 		front.Paths = r.texts(key, pair.Value)
 	case "requirements":
+		others := len(r.Problems)
 		for _, list := range r.texts(key, pair.Value) {
 			r.readRequirements(list)
 		}
 		BoundRanges(r.File.Text, front.Requirements)
+		front.RequirementProblems = append(front.RequirementProblems, r.Problems[others:]...)
+		r.Problems = r.Problems[:others]
 	}
 }
 

@@ -27,7 +27,9 @@ func (s *scanner) codeSpan(in Range) {
 		return
 	}
 	if path := decoratedPath(trimmed); path != "" {
-		s.add(&Mention{Kind: BareMention, Start: start, End: start + len(path), Path: path, InCode: true})
+		m := &Mention{Kind: BareMention, Start: start, End: start + len(path), Path: path, InCode: true}
+		m.Section = s.sectionAfter(m.End)
+		s.add(m)
 		if rest := trimmed[len(path):]; rest != "" && rest[0] == ' ' {
 			s.citationSpan(start+len(path)+1, end)
 		}
@@ -165,13 +167,30 @@ func (s *scanner) qualifiers(m *Mention, end int) {
 		s.finishQualifier(q, at)
 		return
 	}
-	if strings.HasPrefix(s.text[at:], "§") {
-		start := skip(s.text, at+len("§"), " ")
-		if stop, n := digits(s.text, start, len(s.text)); stop > start {
-			m.Section = &Qualifier{Number: n, number: stop, end: stop}
-			s.finishQualifier(m.Section, at)
-		}
+	m.Section = s.sectionAfter(end)
+}
+
+// sectionNumber matches " §4", " (§4", and ", §4". The second group is the number, and the third is " of" in
+// ", §4.2 of the contract".
+var sectionNumber = regexp.MustCompile(`^(?: *| \(|, )(§ *(\d+))(?:[.\d]*( of\b))?`)
+
+// sectionAfter reads the section that follows a path or a link, or returns nil.
+func (s *scanner) sectionAfter(end int) *Qualifier {
+	if !strings.Contains(s.text[end:min(len(s.text), end+len(" (§"))], "§") {
+		return nil
 	}
+	at := sectionNumber.FindStringSubmatchIndex(s.text[end:])
+	if at == nil {
+		return nil
+	}
+	isSetApart := strings.TrimSpace(s.text[end:end+at[2]]) != ""
+	if namesOtherSource := at[6] >= 0; isSetApart && namesOtherSource {
+		return nil
+	}
+	stop, n := digits(s.text, end+at[4], len(s.text))
+	q := &Qualifier{Number: n, number: stop, end: stop}
+	s.finishQualifier(q, end+at[2])
+	return q
 }
 
 func (s *scanner) finishQualifier(q *Qualifier, start int) {

@@ -114,6 +114,13 @@ func (m *Mention) Domain() string {
 	return ""
 }
 
+// RangeDigits returns the two numbers of a range of ids as they are written, such as "007" and "012".
+func (m *Mention) RangeDigits() (first, last string) {
+	numbers := m.Text[len(m.Prefix)+len("-"):]
+	end, _ := digits(numbers, 0, len(numbers))
+	return numbers[:end], numbers[len(strings.TrimRight(numbers, "0123456789")):]
+}
+
 // MaxRange limits the number of ids in one range. A larger range is a typo.
 const MaxRange = 1000
 

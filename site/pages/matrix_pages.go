@@ -39,7 +39,8 @@ func (s *builder) generated(name, page string) template.HTML {
 		return s.execute("coverage", table)
 	case matrix.Languages:
 		guides := matrix.GuideLanguages(s.Corpus)
-		table := s.coverage(page, "Language", append(xslices.Filter(s.Corpus.Domains, (*corpus.Domain).IsLanguage), guides...))
+		languages := xslices.Filter(s.Corpus.Domains, (*corpus.Domain).IsLanguage)
+		table := s.coverage(page, "Language", append(languages, guides...))
 		if len(guides) > 0 {
 			table.Note = "For a language that has only guides, the row counts the principles that they cite."
 		}

@@ -47,7 +47,7 @@ var catalog = []struct {
 		{Name: "format/misread-text", Severity: diag.Warning, Document: formatMisreadText,
 			Summary: "formatting or an invisible character makes atelier read a text differently than people do"},
 		{Name: "markdown/accidental-list", Severity: diag.Warning, Heuristic: true, Document: markdownAccidentalList,
-			Summary: "a wrapped line accidentally starts a list or a heading"},
+			Summary: "a wrapped line accidentally starts a list, a heading, or a quote"},
 		// Other tools accept front matter that isn't valid YAML.
 		{Name: "markdown/front-matter", Severity: diag.Error, Heuristic: true, Corpus: markdownFrontMatter,
 			Summary: "the front matter is invalid"},

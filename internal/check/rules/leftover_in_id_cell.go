@@ -75,6 +75,8 @@ var (
 	listWord = regexp.MustCompile(`[\pL\d?]+(?:[-.'’/][\pL\d]+)*`)
 	// mistypedConsequence matches the id in "(p3 compounding)".
 	mistypedConsequence = regexp.MustCompile(`\(((?:p|[Pp][ -])?\d+) compound`)
+	// remark matches the lowercase words that end an item of a list, as in "P6 compounding".
+	remark = regexp.MustCompile(`^((?: \p{Ll}[\p{Ll}-]*)+) *(?:[,;.(]|$)`)
 	// capitalized matches a title after an id, up to the next punctuation that can end it.
 	capitalized = regexp.MustCompile(`^[.:]? +\p{Lu}\pL*(?:[ '’/-]+\pL+|, (?:and |or )?\p{Lu}\pL+)*`)
 )
@@ -176,7 +178,7 @@ var (
 	pathQualifier = regexp.MustCompile(`^ (?:Pattern |§ ?)[\d.]+`)
 )
 
-// blankCitation erases a mention from text, together with its domain, qualifier, and title.
+// blankCitation erases a mention from text, together with its domain, qualifier, title, and remark.
 func blankCitation(text []byte, m *parse.Mention, ref *corpus.Reference) {
 	start := m.Start
 	after := m.After()
@@ -197,6 +199,9 @@ func blankCitation(text []byte, m *parse.Mention, ref *corpus.Reference) {
 	length := titleLength(after, title)
 	if length == 0 && after != "" { // the rules about titles check the capitalized words after an id
 		length = max(len(pathQualifier.FindString(after)), len(capitalized.FindString(after)))
+	}
+	if parts := remark.FindStringSubmatch(after[length:]); parts != nil && title != "" {
+		length += len(parts[1])
 	}
 	blankOut(text[start : m.End+length])
 }

@@ -19,6 +19,15 @@ import (
 func linkMissingAnchor(p *check.Pass, d *corpus.Document) {
 	missingOwnSections(p, d)
 	eachLink(wrongAnchor)(p, d)
+	for _, l := range d.Links {
+		ref := d.LinkReference(l)
+		citesSection := l.Section != nil && !ref.Generated && ref.Target != nil
+		if !citesSection || ref.Target.NumberedSection(l.Section.Number) != nil {
+			continue
+		}
+		mayCountDifferently := !p.Corpus.IsStrict(ref.Target.Path) && len(sectionNumbers(ref.Target)) == 0
+		reportLink(p, missingNumber(ref, l.Section, "§", sectionNumbers).About(ref.Path).InfoIf(mayCountDifferently))
+	}
 }
 
 func wrongAnchor(_ *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {

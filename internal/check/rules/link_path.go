@@ -44,7 +44,7 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference, mayBePlan bool) *diag
 		Say("“%s” doesn't exist", written).
 		Help("correct the path, or create the file")
 	d.Group = ref.Path
-	if ref.Bare && !ref.CrossLink && c.Manifest.RowOf(ref.Path) == nil {
+	if ref.Bare && !ref.CrossLink && ref.Mention.Section == nil && c.Manifest.RowOf(ref.Path) == nil {
 		d.Severity = diag.Warning // the text may be about another project
 	}
 	d.InfoIf(mayBePlan)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 )
@@ -59,16 +60,25 @@ func handWrittenCoverage(p *check.Pass) {
 }
 
 // missingCoverageRows reports the domains that a file's hand-written coverage lacks, if it has others of their
-// collection. The rows may be in several tables. A row that atelier can't read counts too.
+// collection. The rows may be in several coverage tables, where a row that atelier can't read counts too. If these
+// have less than half of the domains, the file has its coverage in several forms, so a name in any table counts.
 func missingCoverageRows(p *check.Pass) {
 	type row struct {
 		document *corpus.Document
 		domain   *corpus.Domain
 	}
 	has := map[row]bool{}
+	rows := map[*corpus.Document]int{}
 	for _, t := range matrixTables.Get(p) {
+		rows[t.Document] += len(t.Coverage)
 		for _, r := range t.Coverage {
 			has[row{t.Document, r.Domain}] = true
+		}
+	}
+	domains := xslices.Filter(p.Corpus.Domains, func(d *corpus.Domain) bool { return !d.IsLanguage() })
+	for _, t := range matrixTables.Get(p) {
+		if !t.IsCoverage && 2*rows[t.Document] >= len(domains) {
+			continue
 		}
 		for _, r := range t.Unread {
 			for _, cell := range r.Cells {

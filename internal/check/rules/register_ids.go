@@ -61,7 +61,7 @@ func badRange(ref *corpus.Reference, problem string) *diag.Diagnostic {
 	found := diag.At(ref.From.File, ref.Span, ref.Text).
 		Say("the range “%s” %s", ref.Text, problem).
 		Help("check the first and last numbers of the range")
-	first, last, _ := strings.Cut(strings.TrimPrefix(ref.Text, m.Prefix+"-"), "..")
+	first, last := m.RangeDigits()
 	switch {
 	case m.RangeEnd < m.Number:
 		found.DidYouMean(m.Prefix + "-" + last + ".." + first)

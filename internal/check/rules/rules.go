@@ -60,16 +60,18 @@ func eachDomain(rule check.DocumentFunc) check.DocumentFunc {
 	}
 }
 
-// eachLink checks each link and path. The function returns nil if the link is correct. A finding is identified by its
-// file and target, so it stays accepted if its paragraph is reworded.
+// eachLink checks each link and path. The function returns nil if the link is correct.
 func eachLink(rule func(*corpus.Corpus, *corpus.Reference) *diag.Diagnostic) check.DocumentFunc {
 	return func(p *check.Pass, d *corpus.Document) {
-		cited(p.Corpus, d, func(ref *corpus.Reference) {
-			if found := rule(p.Corpus, ref); found != nil {
-				// Each severity counts its links separately, because a baseline has no infos.
-				p.Report(found.Covers(found.File, found.Span, found.Target+" "+found.Severity.String(), found.Message))
-			}
-		})
+		cited(p.Corpus, d, func(ref *corpus.Reference) { reportLink(p, rule(p.Corpus, ref)) })
+	}
+}
+
+// reportLink reports a finding, which may be nil, that its file and its target identify. So it stays accepted if its
+// paragraph is reworded. Each severity counts its links separately, because a baseline has no infos.
+func reportLink(p *check.Pass, found *diag.Diagnostic) {
+	if found != nil {
+		p.Report(found.Covers(found.File, found.Span, found.Target+" "+found.Severity.String(), found.Message))
 	}
 }
 

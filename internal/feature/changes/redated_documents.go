@@ -90,9 +90,10 @@ func editedPhases(before, after *corpus.Corpus) map[string]*corpus.RoadmapPhase 
 	for _, p := range before.RoadmapPhases() {
 		old[p.ID] = p.Deliverables
 	}
+	samePath := func(a, b *corpus.Deliverable) bool { return a.Path == b.Path }
 	edited := map[string]*corpus.RoadmapPhase{}
 	for _, p := range after.RoadmapPhases() {
-		if !slices.EqualFunc(old[p.ID], p.Deliverables, func(a, b *corpus.Deliverable) bool { return a.Path == b.Path }) {
+		if !slices.EqualFunc(old[p.ID], p.Deliverables, samePath) {
 			edited[p.ID] = p
 		}
 	}
