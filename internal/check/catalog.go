@@ -1,6 +1,7 @@
 package check
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -22,7 +23,7 @@ func Combine(catalogs ...Catalog) []*Rule {
 	for _, catalog := range catalogs {
 		for _, listed := range catalog.Rules {
 			rule := *listed
-			name := "rules/" + strings.ReplaceAll(rule.Name, "/", "-") + ".md"
+			name := path.Join("rules", strings.ReplaceAll(rule.Name, "/", "-")+".md")
 			page, _ := docs.RulePages.ReadFile(name) // a test checks that it exists
 			rule.Page = string(page)
 			for _, other := range catalogs {
