@@ -28,7 +28,7 @@ func TestSiteOfOneDomain(t *testing.T) {
 		}
 	}
 	wantHTML(t, files, "domains/tide/p1.html", `data-name="Clarity"`, ">C2 Clarity</a> (readers agree)")
-	wantHTML(t, files, "matrix/principles-matrix.html", "<span>Clarity</span>", "<span>Simplicity</span></th></tr>")
+	wantHTML(t, files, "matrix/principles-matrix.html", "<span>Clarity</span>", "<span>Simplicity</span></div></th></tr>")
 	if Has(files, "matrix/domain-coverage.html") {
 		t.Error("the site has a nearly empty page for the coverage")
 	}
