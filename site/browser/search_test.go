@@ -73,6 +73,12 @@ func TestSearchByKeyboard(t *testing.T) {
 	b.press(enter)
 	b.await(`location.pathname.endsWith("domains/quay/p1.html") && document.readyState === "complete"`)
 
+	// One Escape closes the dialog, although a search field would clear its text first.
+	b.openSearch()
+	b.press("datum" + escape)
+	b.check("Escape closes a search with text", `!`+dialog)
+	b.await(`!document.activeElement.closest("dialog")`)
+
 	// The tab key stays in the dialog.
 	b.openSearch()
 	for range 4 {

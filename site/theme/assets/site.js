@@ -101,6 +101,12 @@
         if (e.target.closest(".close")) e.preventDefault();
         d.close();
       });
+    // A search field with text would use the first Escape to clear itself. During composition, Escape cancels that.
+    quick?.addEventListener("keydown", (e) => {
+      if (e.key !== "Escape" || e.isComposing) return;
+      e.preventDefault();
+      quick.close();
+    });
     const load = (src) => {
       if ($(`script[src="${src}"]`)) return;
       const script = document.createElement("script");
