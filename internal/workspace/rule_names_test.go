@@ -19,7 +19,7 @@ var (
 	// ruleName matches the name of a rule, or of a group with its slash.
 	ruleName = regexp.MustCompile(`^[a-z][\w-]*/[\w-]*$`)
 	// notRuleName matches the media types and paths that have the same form.
-	notRuleName = regexp.MustCompile(`^(a|application|assets|atelier|client|commit|core|doc|domains|font|image|milestone|search|templates|text)/`)
+	notRuleName = regexp.MustCompile(`^(a|application|assets|atelier|client|commit|core|domains|font|image|milestone|search|templates|text)/`)
 )
 
 // TestRuleNamesExist finds misspelled names of check rules in the string literals of the program.
