@@ -20,17 +20,22 @@ func (d *Document) DeclaredPaths() (globs []string) {
 	return xslices.Map(globs, config.CodeGlob)
 }
 
+// CodePaths returns the valid globs in the front matter, or else the patterns of the document's language, or nil.
+func (d *Document) CodePaths() []string {
+	globs := xslices.Filter(d.DeclaredPaths(), func(glob string) bool { return config.GlobProblem(glob) == "" })
+	if l := d.corpus.LanguageOf(d); l != nil && len(globs) == 0 {
+		return l.Patterns
+	}
+	return globs
+}
+
 // Scope returns the globs of the code that a domain applies to. Without any, it applies to all source files.
-// The setting "paths" takes precedence over the front matter. Without either, a language has the patterns of its files.
+// The setting "paths" takes precedence over [Document.CodePaths].
 func (c *Corpus) Scope(d *Domain) []string {
 	if globs := c.ConfiguredPaths(d); len(globs) > 0 {
 		return globs
 	}
-	globs := xslices.Filter(d.First.DeclaredPaths(), func(glob string) bool { return config.GlobProblem(glob) == "" })
-	if l := c.LanguageOf(d.First); l != nil && len(globs) == 0 {
-		return l.Patterns
-	}
-	return globs
+	return d.First.CodePaths()
 }
 
 // ConfiguredPaths returns the globs that the setting "paths" maps to a domain.

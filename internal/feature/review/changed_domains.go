@@ -89,10 +89,11 @@ func (c *Change) arrange(domains []*Domain) []*Domain {
 // guideLanguages returns the languages of the changed files that have only guides.
 func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
 	for _, l := range in.Languages() {
-		if l.Domain != nil || l.Patterns == nil {
+		if l.Domain != nil {
 			continue
 		}
-		if files := c.filesIn(l.Patterns); len(files) > 0 {
+		globs := l.Guides[0].CodePaths()
+		if files := c.filesIn(globs); len(globs) > 0 && len(files) > 0 {
 			languages = append(languages, Language{l, files})
 		}
 	}

@@ -64,7 +64,7 @@ func TestLayoutOfAChange(t *testing.T) {
 		{"a.c", "bubble rack jar sieve\nbubble rack jar\nbubble rack\nbubble", "yeast trays salt", "all code: flour and ovens."},
 		{"a.c", "hidden\nrack" + strings.Repeat(" ", longLine), "", all},
 		{"lang/001.down.sql", "", "", "\n    atelier review export --domain flour\n"},
-		{"CMakeLists.txt", "", "", all},
+		{"CMakeLists.txt", "", "", "No domain matches the paths or the words"},
 		{"racks.md", "rack", "", "no source file.\n\nNo domain here applies to `racks.md`."},
 		{"cmd/dist/a.c", "", "", all},
 		{"web/dist/a.js", "", "", "Skipped 1 file as generated"},
@@ -96,7 +96,7 @@ func TestLayoutOfAChange(t *testing.T) {
 }
 
 func TestOverviewInAPullRequest(t *testing.T) {
-	const want = `Check the change against the domains that fit it. Open a domain to see its principles.
+	const want = `Check the change against the domains that fit it. Open a section to see its content.
 
 <details><summary><b>zig</b>: Applies to <code>&lt;b&gt; @<!-- -->kim.zig</code>.</summary>
 
@@ -214,7 +214,11 @@ func TestLanguagesAreKnownByName(t *testing.T) {
 		"languages/typescript.md": "# TypeScript\n",
 		"languages/ts-types.md":   "# Types\n",
 		"languages/go.md":         "# Go\n",
+		"languages/node.md":       "---\npaths: ['*.mjs']\n---\n# Node\n",
 	})
+	if documents := forChange(t, rules, "a.mjs").Documents(); len(documents) != 1 || documents[0].Title != "Node" {
+		t.Errorf("the paths of a guide don't count: the list has %d documents", len(documents))
+	}
 	if list := forChange(t, rules, "src/lib.rs", "borrow"); keys(list.Domains) != "rust" || list.Languages != nil {
 		t.Errorf("a Rust file gets the domains %q and %d languages with guides", keys(list.Domains), len(list.Languages))
 	}

@@ -123,13 +123,16 @@ func (l *Checklist) violations() (all []*Violation) {
 	return all
 }
 
-// Documents returns the documents that the principles and violations come from, each once.
+// Documents returns the documents that the principles, violations, and guides come from, each once.
 func (l *Checklist) Documents() []*corpus.Document {
 	documents := xslices.Map(l.Principles(), func(p *Principle) *corpus.Document { return p.Document })
 	for _, v := range l.violations() {
 		for _, row := range v.Rows {
 			documents = append(documents, row.Document)
 		}
+	}
+	for _, language := range l.Languages {
+		documents = append(documents, language.Guides...)
 	}
 	return unique(documents)
 }

@@ -36,7 +36,7 @@ func (e Export) domainCommand(d *Domain) string {
 func (l *Checklist) PageOnSite(c *corpus.Corpus, site string) string {
 	open, _ := l.Split()
 	domains := xslices.Map(open, func(d *Domain) *corpus.Domain { return d.Domain })
-	return strings.TrimSuffix(site, "/") + "/" + routes.ChecklistLink(c, "", domains)
+	return strings.TrimSuffix(site, "/") + "/" + strings.TrimSuffix(routes.ChecklistLink(c, "", domains), "?")
 }
 
 // pageLink returns a paragraph with the link to the site, after a blank line, or "".

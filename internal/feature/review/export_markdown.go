@@ -20,11 +20,17 @@ const (
 		"Each line is a summary, so follow its link for the whole rule."
 	// aboutViolations follows the introduction. Without it, a reader could take a violation for advice.
 	aboutViolations = " The bullets below a principle are mistakes to look for."
-	// overviewIntroduction replaces the introduction if some domains are folded.
-	overviewIntroduction = "Check the change against the domains that fit it."
 	// aboutCommand introduces [Export.domainCommand].
 	aboutCommand = "To read the summaries and mistakes of any domain, run a command like this:"
 )
+
+// overviewIntroduction replaces the introduction if some domains are folded.
+func (l *Checklist) overviewIntroduction() string {
+	if l.Domains[0].General {
+		return "No domain matches the paths or the words of this change, so choose from the domains for all code."
+	}
+	return "Check the change against the domains that fit it."
+}
 
 // summary returns the title of a principle, a link, and its lead.
 func (m markup) summary(p *Principle, link string) string {
@@ -83,7 +89,7 @@ func (m markup) guides(l Language, links Links) []string {
 		if url := links(guide, nil); url != "" {
 			return "- " + m.link(guideTitle(guide), url) + "\n"
 		}
-		return "- " + m.item(guideTitle(guide)) + "\n"
+		return "- " + codeSpan(guide.Path) + "\n"
 	})
 }
 
@@ -107,7 +113,7 @@ func (e Export) forTerminal() string {
 		w.line("", e.WhyEmpty())
 	case folded != nil:
 		w.WriteString(title)
-		w.paragraph(overviewIntroduction)
+		w.paragraph(e.overviewIntroduction())
 	case len(e.violations()) > 0:
 		w.WriteString(title)
 		w.paragraph(introduction + aboutViolations)

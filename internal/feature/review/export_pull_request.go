@@ -82,7 +82,7 @@ func (e Export) pullRequest(all, room budget) string {
 	if len(e.Domains) == 0 {
 		first = e.WhyEmpty()
 	} else if w.collapses {
-		first = overviewIntroduction + " Open a domain to see its principles."
+		first = e.overviewIntroduction() + " Open a section to see its content."
 	}
 	w.WriteString(strings.Join(append([]string{first}, e.Notes()...), " ") + "\n" + e.pageLink())
 	var cut []*Domain
