@@ -23,7 +23,20 @@ type Baseline struct {
 	Entries []BaselineEntry
 	// File is the text it was read from.
 	File *source.File
-	used map[string]bool
+	used map[string]Mistake // by fingerprint; the last check sets it
+}
+
+// A Mistake is what an entry accepts, without the text around it. Unlike the entry, it comes from a finding.
+type Mistake struct {
+	Rule, Path string
+	// Name is the finding's target, or the name of its place.
+	Name string
+}
+
+// MistakeOf returns what an entry accepted in the last check. It returns false if the entry is stale.
+func (b *Baseline) MistakeOf(e BaselineEntry) (Mistake, bool) {
+	m, isUsed := b.used[e.Fingerprint]
+	return m, isUsed
 }
 
 // A BaselineEntry is one accepted finding, or one of its places. The message is for people.
@@ -162,15 +175,17 @@ func (b *Baseline) accept(c *corpus.Corpus, ds []*diag.Diagnostic) map[*diag.Dia
 	for _, e := range b.Entries {
 		known[e.Fingerprint] = true
 	}
-	b.used = map[string]bool{}
+	b.used = map[string]Mistake{}
 	accepted := map[*diag.Diagnostic]bool{}
 	isKnown := func(fingerprint string) bool { return known[fingerprint] }
 	for i, fingerprints := range PlaceFingerprints(c, ds, nil) {
-		for _, fingerprint := range fingerprints {
-			b.used[fingerprint] = true
+		d := ds[i]
+		b.used[fingerprints[0]] = Mistake{d.Rule, d.File.Path, d.Target}
+		for j, place := range d.Places {
+			b.used[fingerprints[j]] = Mistake{d.Rule, place.File.Path, place.Name}
 		}
-		if !HasNewPlace(ds[i], fingerprints, isKnown) {
-			accepted[ds[i]] = true
+		if !HasNewPlace(d, fingerprints, isKnown) {
+			accepted[d] = true
 		}
 	}
 	return accepted
@@ -181,7 +196,7 @@ func (b *Baseline) Prune() *Baseline {
 	pruned := &Baseline{Entries: []BaselineEntry{}}
 	kept := map[string]bool{}
 	for _, e := range b.Entries {
-		if b.used[e.Fingerprint] && !kept[e.Fingerprint] {
+		if _, isUsed := b.MistakeOf(e); isUsed && !kept[e.Fingerprint] {
 			kept[e.Fingerprint] = true
 			pruned.Entries = append(pruned.Entries, e)
 		}
@@ -193,7 +208,7 @@ func (b *Baseline) Prune() *Baseline {
 func (b *Baseline) Stale() (entries []BaselineEntry, spans []source.Span) {
 	places := map[string]source.Span{}
 	for _, e := range b.Entries {
-		if !b.used[e.Fingerprint] {
+		if _, isUsed := b.MistakeOf(e); !isUsed {
 			places[e.Fingerprint] = source.Span{}
 		}
 	}

@@ -51,7 +51,7 @@ func TestPrune(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.used = map[string]bool{"aa": true}
+	b.used = map[string]Mistake{"aa": {}}
 	if got := b.Prune().Entries; len(got) != 1 || got[0].Fingerprint != "aa" {
 		t.Errorf("got %v", got)
 	}
@@ -70,7 +70,7 @@ func TestStaleEntryLocations(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.used = map[string]bool{"f1": true}
+	b.used = map[string]Mistake{"f1": {}}
 	entries, spans := b.Stale()
 	if len(entries) != n-1 {
 		t.Fatalf("%d entries are stale", len(entries))

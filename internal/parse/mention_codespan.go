@@ -170,9 +170,9 @@ func (s *scanner) qualifiers(m *Mention, end int) {
 	m.Section = s.sectionAfter(end)
 }
 
-// sectionNumber matches " §4", " (§4", and ", §4". The second group is the number, and the third is " of" in
-// ", §4.2 of the contract".
-var sectionNumber = regexp.MustCompile(`^(?: *| \(|, )(§ *(\d+))(?:[.\d]*( of\b))?`)
+// sectionNumber matches " §4", " (§4", and ", §4". The second group is the number, and the third is a word that places
+// the section elsewhere, as in ", §4.2 of the contract" and " (§4 below)".
+var sectionNumber = regexp.MustCompile(`^(?: *| \(|, )(§ *(\d+))(?:[.\d]*( (?:of|above|below)\b))?`)
 
 // sectionAfter reads the section that follows a path or a link, or returns nil.
 func (s *scanner) sectionAfter(end int) *Qualifier {
@@ -184,7 +184,7 @@ func (s *scanner) sectionAfter(end int) *Qualifier {
 		return nil
 	}
 	isSetApart := strings.TrimSpace(s.text[end:end+at[2]]) != ""
-	if namesOtherSource := at[6] >= 0; isSetApart && namesOtherSource {
+	if isElsewhere := at[6] >= 0; isSetApart && isElsewhere {
 		return nil
 	}
 	stop, n := digits(s.text, end+at[4], len(s.text))

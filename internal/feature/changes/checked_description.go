@@ -22,6 +22,8 @@ import (
 type revision struct {
 	corpus   *corpus.Corpus
 	baseline *check.Baseline // may be nil
+	// sharedEntries has the fingerprints that both baselines have.
+	sharedEntries map[string]bool
 	// current is the corpus after the change. Findings are always placed in it.
 	current *corpus.Corpus
 	// oldPaths maps the paths of renamed documents to those in the base.
@@ -43,6 +45,8 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	after := p.Corpus
 	base = &revision{corpus: before, baseline: p.Base.Baseline, current: after}
 	current = &revision{corpus: after, baseline: p.Baseline, current: after}
+	base.sharedEntries = sharedEntries(base.baseline, current.baseline)
+	current.sharedEntries = base.sharedEntries
 	current.oldPaths = RenamedPaths(before, after)
 	current.hasMoves = len(current.oldPaths) > 0
 	base.hasMoves = current.hasMoves
@@ -67,6 +71,21 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 		}
 	}
 	return base, current
+}
+
+func sharedEntries(before, after *check.Baseline) map[string]bool {
+	if before == nil || after == nil {
+		return nil
+	}
+	isOld := map[string]bool{}
+	for _, e := range before.Entries {
+		isOld[e.Fingerprint] = true
+	}
+	shared := map[string]bool{}
+	for _, e := range after.Entries {
+		shared[e.Fingerprint] = isOld[e.Fingerprint]
+	}
+	return shared
 }
 
 // describeChecks returns what atelier checks in a revision.
@@ -141,6 +160,8 @@ func (r *revision) addIgnoreComments(d description) {
 	}
 }
 
+// baselineEntries lists the accepted findings. An entry may replace one for the same mistake, because a rename or a
+// reworded paragraph changes its fingerprint.
 func (r *revision) baselineEntries() *watchedList {
 	list := &watchedList{added: "adds a finding of %s to the baseline"}
 	if r.baseline == nil {
@@ -149,8 +170,13 @@ func (r *revision) baselineEntries() *watchedList {
 	list.place = rules.AtFile(r.current, r.baseline.File.Path)
 	for _, e := range r.baseline.Entries {
 		key := e.Fingerprint
-		if r.hasMoves { // a move changes the fingerprints, also in the documents that link to the file
-			key = e.Rule + " " + cmp.Or(r.oldPaths[e.Path], e.Path)
+		if m, isUsed := r.baseline.MistakeOf(e); isUsed && !r.sharedEntries[key] {
+			m.Path = cmp.Or(r.oldPaths[m.Path], m.Path)
+			m.Name = cmp.Or(r.oldPaths[m.Name], m.Name)
+			if r.hasMoves && m.Rule != "link/back-link" { // the name may have a relative path, which a move changes
+				m.Name = ""
+			}
+			key = fmt.Sprint(m)
 		}
 		list.add(key, e.Rule+" in "+e.Path, nil)
 	}
@@ -240,21 +266,27 @@ func (r *revision) dates() *watchedList {
 	return list
 }
 
-// backdatedDomains lists the new domains that claim to be from finished work, because older documents may link to them.
-func (r *revision) backdatedDomains(before *corpus.Corpus) *watchedList {
-	list := &watchedList{added: "dates the new domain %s"}
+// backdatedDocuments lists the new documents that claim to be from finished work, because older ones may link to them.
+// These are the principles of a new domain, and a guide that is older than its domain.
+func (r *revision) backdatedDocuments(before *corpus.Corpus) *watchedList {
+	list := &watchedList{added: "dates the new %s, which is already complete"}
 	for _, d := range matchDocuments(before, r.corpus).added {
-		if d.Kind != corpus.KindFirstPrinciples || r.domains[r.corpus.DomainKey(d.Domain)] != nil {
+		if d.Domain == nil {
 			continue
 		}
 		date := r.corpus.DateOf(d.Path)
+		subject := "document " + rules.InQuotes(d.Path)
+		if d == d.Domain.First && r.domains[r.corpus.DomainKey(d.Domain)] == nil {
+			subject = "domain " + rules.InQuotes(d.Domain.Name)
+		} else if !date.Since.Before(r.corpus.DateOf(d.Domain.First.Path).Since) {
+			continue
+		}
 		if date.Phase != nil { // the date leaves out the phase of the earliest milestone
 			date.Since = date.Phase.Place
 			date.Text = date.Phase.ID
 		}
 		if (date.Phase != nil || date.Source == corpus.FromManifest) && isFinished(before.RoadmapPhases(), date.Since) {
-			text := rules.InQuotes(d.Domain.Name) + " to " + date.Text + ", which is already complete"
-			list.add(d.Path, text, diag.At(date.File, date.Span, ""))
+			list.add(d.Path, subject+" to "+date.Text, diag.At(date.File, date.Span, ""))
 		}
 	}
 	return list

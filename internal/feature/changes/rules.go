@@ -124,6 +124,7 @@ func abandonedDomains(before, after *corpus.Corpus) []check.Input {
 func Since(ctx context.Context, base *check.Base, all []*check.Rule, o check.Options) (check.Options, error) {
 	known := map[string]diag.Severity{}
 	options := check.Options{Chosen: o.Chosen, Today: o.Today, IncludeFollowUps: true, Shown: check.NoneShown}
+	options.Baseline = base.Baseline // so that it knows what its entries accept
 	before, err := check.Run(ctx, base.Corpus, all, options)
 	if err != nil {
 		return o, err

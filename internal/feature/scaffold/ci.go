@@ -24,6 +24,7 @@ const (
 	// protectedPatterns cover all workflows, because a second one can report the same status. Gitea matches a path
 	// as git prints it, so a path with an unusual character starts with a quotation mark.
 	protectedPatterns = `.gitea/**;.github/**;"**`
+	readAboutGaps     = "read what that doesn't protect, such as the cache, in atelier's docs/ci.md"
 )
 
 // These patterns match texts that mean the same in a shell, in YAML, and in a workflow.
@@ -106,6 +107,7 @@ func placeJob(repository fs.FS, host string) CIJob {
 			"commit the file",
 			`to block merges, require the status "atelier / check (pull_request)"`,
 			`block outdated branches, and set "Protected file patterns" to:` + "\n  " + protectedPatterns,
+			readAboutGaps,
 		}
 	default:
 		job.File.Path = githubWorkflows + workflowName
@@ -113,6 +115,7 @@ func placeJob(repository fs.FS, host string) CIJob {
 			"commit the file",
 			`to block merges, require the status "check"`,
 			"require up-to-date branches, and a code owner's review for /.github/",
+			readAboutGaps,
 		}
 		if hasFiles(repository, giteaWorkflows) {
 			job.Warnings = []string{
