@@ -110,8 +110,8 @@ func MeansUnchecked(c *corpus.Corpus, rules []*Rule, d *diag.Diagnostic) bool {
 func AdoptAdvice(c *corpus.Corpus) string {
 	hasRoadmap, _, _ := c.Find(c.Config.Roadmap)
 	hasBaseline, _, _ := c.Find(BaselineFile)
-	if hidden := c.HiddenRoadmaps(); len(hidden) == 1 && !hasRoadmap && !hasBaseline {
-		return "run atelier adopt, which dates the domains from " + hidden[0]
+	if !hasRoadmap && !hasBaseline && c.DatingHiddenRoadmap() != "" {
+		return "run atelier adopt, which dates the domains from " + c.DatingHiddenRoadmap()
 	}
 	return ""
 }

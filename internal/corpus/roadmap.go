@@ -56,10 +56,32 @@ func (d *Document) findPhaseTables() {
 		}
 	}
 	for _, t := range d.Tables {
-		if version, _ := MilestoneOf(t); t.HasColumn("status") && !hasDeliverables[version] {
+		if version, _ := MilestoneOf(t); t.Name(0) == "phase" && t.HasColumn("status") && !hasDeliverables[version] {
 			d.phaseTables[t] = true
 		}
 	}
+}
+
+// DatingHiddenRoadmap returns the only one of [Corpus.HiddenRoadmaps] if it has phases, or else "".
+func (c *Corpus) DatingHiddenRoadmap() string { return c.datingHiddenRoadmap() }
+
+func (c *Corpus) findDatingHiddenRoadmap() string {
+	hidden := c.HiddenRoadmaps()
+	if len(hidden) != 1 {
+		return ""
+	}
+	file, _ := c.File(hidden[0])
+	if file == nil {
+		return ""
+	}
+	d := &Document{Document: parse.Bytes(file.Path, file.Content()), Kind: KindRoadmap}
+	d.findPhaseTables()
+	for t := range d.phaseTables {
+		if version, _ := MilestoneOf(t); version != "" {
+			return file.Path
+		}
+	}
+	return ""
 }
 
 // readPhases reads the phase tables. The references of the roadmap must be resolved.

@@ -26,7 +26,7 @@ func (c *Corpus) UnreadFiles() []*diag.Diagnostic {
 func (c *Corpus) SeparateCorpora() []string { return slices.Concat(c.Checkout.Corpora, c.tree.Corpora) }
 
 // HiddenRoadmaps returns the roadmaps in hidden folders that aren't read, because the setting "roadmap" is missing.
-func (c *Corpus) HiddenRoadmaps() []string { return c.tree.HiddenRoadmaps(c.Selection()) }
+func (c *Corpus) HiddenRoadmaps() []string { return c.hiddenRoadmaps() }
 
 // Strays returns the principles documents that aren't read because neither "collections" nor "pages" has them.
 func (c *Corpus) Strays() []string { return c.tree.Strays }

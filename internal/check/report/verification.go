@@ -48,8 +48,9 @@ func Verify(f *Findings) Verification {
 		v.unregisteredIDs()
 		v.lostDomains()
 		if hidden := f.Corpus.HiddenRoadmaps(); len(hidden) > 0 {
+			cure := "name it in the setting “roadmap”, and its phase file in “phase”" + f.Corpus.Config.WeakeningNote()
 			v.add("the roadmap "+someOf(hidden)+", because it is in a hidden folder",
-				cmp.Or(check.AdoptAdvice(f.Corpus), "name it in the setting “roadmap”, and its phase file in “phase”"))
+				cmp.Or(check.AdoptAdvice(f.Corpus), cure))
 		}
 	}
 	v.ownURLs()

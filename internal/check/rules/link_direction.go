@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"sync"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
@@ -134,7 +133,6 @@ func mutualLinks(p *check.Pass) {
 			links[pair] = append(links[pair], x)
 		}
 	}
-	dating := sync.OnceValue(func() string { return cmp.Or(check.AdoptAdvice(c), howToDate(c)) })
 	for _, pair := range pairs {
 		there := links[pair]
 		back := links[domainPair{pair.to, pair.from}]
@@ -153,8 +151,8 @@ func mutualLinks(p *check.Pass) {
 		if from.File != nil && to.File != nil {
 			found.See(from.File, from.Span, "both documents have the same date: "+from.Text)
 		}
-		remedy := "remove the links in one direction. To say which domain is newer, " + dating()
-		helpAcknowledge(c, found, remedy, there...)
+		dating := cmp.Or(check.AdoptAdvice(c), howToDate(c))
+		helpAcknowledge(c, found, "remove the links in one direction. To say which domain is newer, "+dating, there...)
 		p.Report(found)
 	}
 }

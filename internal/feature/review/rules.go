@@ -32,7 +32,7 @@ func (s *RuleSet) ExceptionProblems(today config.Date) (problems []*diag.Diagnos
 				Help("correct or remove the exception; atelier review export --format csv lists the ids")
 		case e.Expired(today):
 			d.Say("the exception for %s expired after %s, so the rule applies again", e.Item, e.Until).
-				Help("fix the code and remove the exception, or agree on a later date")
+				Help("fix the code and remove the exception, or agree on a later date").MayWeaken()
 		case former != nil && e.Target.Principle != nil && now.ID != written.ID:
 			d.Say("%s is now part of %s, so this exception covers all of that principle", e.Item, now).
 				Help("name the violations that you need, or confirm this with “item: %s”", e.Target.ID)
