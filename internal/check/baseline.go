@@ -110,8 +110,8 @@ func MeansUnchecked(c *corpus.Corpus, rules []*Rule, d *diag.Diagnostic) bool {
 func AdoptAdvice(c *corpus.Corpus) string {
 	hasRoadmap, _, _ := c.Find(c.Config.Roadmap)
 	hasBaseline, _, _ := c.Find(BaselineFile)
-	if !hasRoadmap && !hasBaseline && c.DatingHiddenRoadmap() != "" {
-		return "run atelier adopt, which dates the domains from " + c.DatingHiddenRoadmap()
+	if !hasRoadmap && !hasBaseline && c.HiddenRoadmapWithPhases() != "" {
+		return "run atelier adopt, which dates the domains from " + c.HiddenRoadmapWithPhases()
 	}
 	return ""
 }

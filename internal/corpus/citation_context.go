@@ -64,8 +64,12 @@ func (r *resolver) impliedScope(m *parse.Mention, inherited *scope) *scope {
 // alternativeInGuide returns the principle that a number may also mean if only the guide's title gives it a domain.
 // That is the one in the domain of an earlier path or link of its sentence. Otherwise, the result is nil.
 func (r *resolver) alternativeInGuide(m *parse.Mention, s *scope) *Principle {
-	if s.context.Len() == 0 || r.d.Sections == nil || r.d.Sections[0].Level != 1 ||
-		!r.d.Sections[0].Block.Span.Encloses(s.context) || hasTitleIn(m, s.domain) {
+	if s.context.Len() == 0 || len(r.d.Sections) == 0 {
+		return nil
+	}
+	title := r.d.Sections[0]
+	isFromTitle := title.Level == 1 && title.Block.Span.Encloses(s.context)
+	if !isFromTitle || hasTitleIn(m, s.domain) {
 		return nil
 	}
 	prose := m.Block.Prose

@@ -62,10 +62,10 @@ func (d *Document) findPhaseTables() {
 	}
 }
 
-// DatingHiddenRoadmap returns the only one of [Corpus.HiddenRoadmaps] if it has phases, or else "".
-func (c *Corpus) DatingHiddenRoadmap() string { return c.datingHiddenRoadmap() }
+// HiddenRoadmapWithPhases returns the only one of [Corpus.HiddenRoadmaps] if it has phases, or else "".
+func (c *Corpus) HiddenRoadmapWithPhases() string { return c.hiddenRoadmapWithPhases() }
 
-func (c *Corpus) findDatingHiddenRoadmap() string {
+func (c *Corpus) findHiddenRoadmapWithPhases() string {
 	hidden := c.HiddenRoadmaps()
 	if len(hidden) != 1 {
 		return ""

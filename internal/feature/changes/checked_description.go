@@ -73,6 +73,7 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	return base, current
 }
 
+// sharedEntries returns the fingerprints that two baselines, which may be nil, have in common.
 func sharedEntries(before, after *check.Baseline) map[string]bool {
 	if before == nil || after == nil {
 		return nil

@@ -77,6 +77,7 @@ func changeRedatedDocument(p *check.Pass) {
 	}
 }
 
+// idOf returns the id of a phase, or "" for nil.
 func idOf(p *corpus.RoadmapPhase) string {
 	if p == nil {
 		return ""

@@ -72,7 +72,7 @@ func TestLayoutOfAChange(t *testing.T) {
 		{"deps.lock", "rack", "zig", "Applies to `deps.lock`."},
 	} {
 		list := forChange(t, rules, test.path, strings.Split(test.lines, "\n")...)
-		open, folded := list.Split()
+		open, folded := list.OpenAndFolded()
 		text := written(t, list, "markdown")
 		if keys(open) != test.open || strings.Count(text, task) != len(open) || !strings.Contains(text, test.text) {
 			t.Errorf("%s: want %q and %q in:\n%s", test.path, test.open, test.text, text)
@@ -171,7 +171,7 @@ func TestFoldedDomainTakesNoViolation(t *testing.T) {
 		"domains/c": "x",
 		"domains/d": "racks" + table + "| Second | a P1 |\n| Third | P1, a P1 |",
 	}, nil)
-	open, _ := forChange(t, rules, "racks.c").Split()
+	open, _ := forChange(t, rules, "racks.c").OpenAndFolded()
 	if n := len((&Checklist{Domains: open}).violations()); keys(open) != "d" || n != 3 {
 		t.Errorf("the open domains %q have %d violations, want all 3 in d", keys(open), n)
 	}
@@ -201,7 +201,7 @@ func TestRanking(t *testing.T) {
 			"domains/d": strings.Repeat("dough ", 30), "domains/e": strings.Repeat("crust ", 30),
 			"domains/f": strings.Repeat("crumb ", 30), "domains/g": strings.Repeat("glaze ", 30),
 		}, nil)
-		open, _ := forChange(t, rules, "x.c", strings.Split(test.line, "\n")...).Split()
+		open, _ := forChange(t, rules, "x.c", strings.Split(test.line, "\n")...).OpenAndFolded()
 		got := xslices.Map(open, func(d *Domain) string { return d.Key + ": " + strings.Join(d.Words, " ") })
 		if got := strings.Join(got, "; "); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)

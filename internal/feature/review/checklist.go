@@ -104,8 +104,8 @@ func (l *Checklist) Principles() []*Principle {
 	return all
 }
 
-// Split returns the open domains and the general ones.
-func (l *Checklist) Split() (open, folded []*Domain) {
+// OpenAndFolded returns the open domains and the general ones.
+func (l *Checklist) OpenAndFolded() (open, folded []*Domain) {
 	if first := slices.IndexFunc(l.Domains, func(d *Domain) bool { return d.General }); first >= 0 {
 		return l.Domains[:first], l.Domains[first:]
 	}

@@ -34,7 +34,7 @@ func (e Export) domainCommand(d *Domain) string {
 
 // PageOnSite returns the URL of the checklist page of the site at a URL, with the open domains chosen.
 func (l *Checklist) PageOnSite(c *corpus.Corpus, site string) string {
-	open, _ := l.Split()
+	open, _ := l.OpenAndFolded()
 	domains := xslices.Map(open, func(d *Domain) *corpus.Domain { return d.Domain })
 	return strings.TrimSuffix(site, "/") + "/" + strings.TrimSuffix(routes.ChecklistLink(c, "", domains), "?")
 }

@@ -106,7 +106,7 @@ func (l Language) reason(code func(string) string) string {
 // If some domains are folded, it is an overview, with only the titles of the open principles.
 func (e Export) forTerminal() string {
 	w := &terminalWriter{links: e.Link, violationLink: e.ViolationLink}
-	open, folded := e.Split()
+	open, folded := e.OpenAndFolded()
 	const title = "# Review Checklist\n"
 	switch {
 	case len(e.Domains) == 0:

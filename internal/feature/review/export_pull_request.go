@@ -31,7 +31,7 @@ func (b budget) minus(n int) budget {
 
 // forPullRequest returns Markdown that fits into a comment on GitHub, and what it leaves out to fit.
 func (e Export) forPullRequest() (text, omitted string) {
-	open, folded := e.Split()
+	open, folded := e.OpenAndFolded()
 	principles := len((&Checklist{Domains: open}).Principles())
 	all := budget{violations: len(e.violations()), folded: len(folded), leads: principles, principles: principles}
 	dropped := 0
@@ -76,7 +76,7 @@ func gitHubLength(text string) int {
 // pullRequest returns the part of a checklist for which there is room. It doesn't wrap lines, because GitHub
 // shows each line break in a comment. If some domains are folded, each open one is collapsed too.
 func (e Export) pullRequest(all, room budget) string {
-	open, folded := e.Split()
+	open, folded := e.OpenAndFolded()
 	w := &pullRequestWriter{markup: markup{escapeMentions: true}, links: e.Link, room: room, collapses: folded != nil}
 	first := introduction
 	if len(e.Domains) == 0 {
@@ -101,10 +101,10 @@ func (e Export) pullRequest(all, room budget) string {
 		w.folded(folded[:room.folded], e.domainCommand(folded[0]))
 	}
 	if cut = append(cut, folded[room.folded:]...); len(cut) > 0 {
-		// The note must fit too, so its length is limited.
+		const maxNames = 4000 // bytes, because the note must fit too
 		fmt.Fprintf(w, "\nGitHub limits the length of a comment, so this list leaves out %s. Affected domains: %s. "+
 			"To read all of one domain, run a command like this:\n%s",
-			all.without(room), w.text(plaintext.Shorten(keysOf(cut), GitHubLimit/16)), e.domainCommand(cut[0]))
+			all.without(room), w.text(plaintext.Shorten(keysOf(cut), maxNames)), e.domainCommand(cut[0]))
 	}
 	return w.String()
 }

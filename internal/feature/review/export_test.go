@@ -195,7 +195,7 @@ func TestBundledDomainsAreReadable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	open, _ := l.Split()
+	open, _ := l.OpenAndFolded()
 	text := written(t, l, "github")
 	unfolded := regexp.MustCompile(`(?s)</summary>.*?</details>`).ReplaceAllString(text, "")
 	if n := strings.Count(unfolded, "\n"); n > 120 || strings.Count(text, task) != len((&Checklist{Domains: open}).Principles()) {

@@ -93,7 +93,7 @@ func (o *reviewExportOptions) run(ctx context.Context, _ []string) error {
 			o.note("no principle applies to the changed files")
 		}
 		o.notes(list.Notes())
-		if _, folded := list.Split(); folded != nil {
+		if _, folded := list.OpenAndFolded(); folded != nil {
 			o.note("the list has no violations for %s for all code; to get them, add --domain NAME",
 				plaintext.Count(len(folded), "domain"))
 		}
