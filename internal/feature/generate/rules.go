@@ -155,6 +155,9 @@ func staleMatrix(p *check.Pass) {
 // withholds only that domain's rows.
 func staleRows(p *check.Pass, b *genblock.Block) {
 	domains := map[string]*corpus.Domain{} // by the first cells of their rows
+	for _, d := range matrix.GuideLanguages(p.Corpus) {
+		domains[parse.Escape(d.Short)] = d
+	}
 	for _, d := range p.Corpus.Domains {
 		domains[parse.Escape(d.Short)] = d
 		for _, principle := range d.Principles {
@@ -187,13 +190,19 @@ func firstCell(row genblock.Difference) string {
 func addingPhase(
 	c *corpus.Corpus, b *genblock.Block, rows []genblock.Difference, domains map[string]*corpus.Domain,
 ) (phase *corpus.RoadmapPhase) {
+	isPresent := map[string]bool{} // a new row can move others
 	for _, row := range rows {
-		domain := domains[firstCell(row)]
-		if row.Have != "" || (domain != nil && !c.IsNewWork(domain.First)) {
+		if row.Have != "" && !matrix.IsLanguagePlaceholder(row.Have) {
 			return nil
 		}
-		if domain != nil {
+		isPresent[row.Have] = true
+	}
+	for _, row := range rows {
+		if domain := domains[firstCell(row)]; domain != nil && row.Want != "" && !isPresent[row.Want] {
 			phase = c.PhaseThatAdds(domain.First, b.Document.Path)
+			if phase == nil {
+				break
+			}
 		}
 	}
 	return phase

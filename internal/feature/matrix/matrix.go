@@ -279,3 +279,9 @@ func coverage(c *corpus.Corpus, label string, domains, guideLanguages []*corpus.
 	b.WriteByte('\n')
 	return b.String()
 }
+
+// IsLanguagePlaceholder reports whether a line of the block [Languages] only says that principles are missing. The
+// first principles of a language replace such a line.
+func IsLanguagePlaceholder(line string) bool {
+	return strings.HasSuffix(line, "| – | – |") || strings.HasPrefix(line, "No language has ")
+}
