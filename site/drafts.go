@@ -38,7 +38,7 @@ func withoutNames(c *corpus.Corpus, matches func(*corpus.Document) bool) (edits 
 	if c.Manifest == nil {
 		return nil
 	}
-	for _, row := range c.Manifest.Names {
+	for _, row := range slices.Concat(c.Manifest.Names, c.Manifest.Dates) {
 		if d := c.Document(row.Path); d != nil && matches(d) {
 			edits = append(edits, withoutName(c.Manifest.Document.File, row))
 		}

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -17,6 +18,13 @@ type Base struct {
 	Baseline *Baseline
 	// Flags are those that repeat the comparison on the command line, each after a space: " --since main -C docs".
 	Flags string
+	// OldPaths maps the current path of each renamed document to its path in Corpus.
+	OldPaths map[string]string
+}
+
+// Document returns the earlier version of the document with a current path, or nil if the document is new.
+func (b *Base) Document(name string) *corpus.Document {
+	return b.Corpus.Document(cmp.Or(b.OldPaths[name], name))
 }
 
 // compareWithBase runs the chosen rules that compare a corpus with its base. Only the settings of the base

@@ -205,7 +205,7 @@ func (r *resolver) rowDomains(row *parse.Row) (named []*scope) {
 func (d *Document) HasLostDomain() bool {
 	c := d.corpus
 	first := config.PrinciplesOf(path.Dir(d.Path))
-	if d.Domain != nil || !c.inCollection(d.Path) || c.byPath[first] != nil || c.Manifest.Plans(first) {
+	if d.Domain != nil || !c.inCollection(d.Path) || c.byPath[first] != nil || c.Plans(first) {
 		return false
 	}
 	return c.Manifest.RowOf(first) != nil || (d.lacksBase() && DocumentPath(d.Header.Base.Path) == first)

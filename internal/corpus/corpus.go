@@ -93,13 +93,14 @@ type fileIndex struct {
 	filesByName func() map[string][]string  // [filetree.Tree.FilesByName]
 	indexes     func() map[string]*Document // [Corpus.findIndexes]
 
-	phases                  func() []*RoadmapPhase // [Corpus.readPhases]
-	milestone               func() milestone       // [Corpus.readCurrentMilestone]
-	roadmapDates            func() roadmapDates    // [Corpus.readRoadmapDates]
-	hiddenRoadmaps          func() []string        // [filetree.Tree.HiddenRoadmaps]
-	hiddenRoadmapWithPhases func() string          // [Corpus.findHiddenRoadmapWithPhases]
-	repository              func() fileList        // [Corpus.listRepository]
-	skippedAnchors          *sync.Map              // [Corpus.anchorsOfSkipped]
+	phases                  []*RoadmapPhase
+	planned                 map[string]bool     // the missing documents that an incomplete phase names
+	milestone               func() milestone    // [Corpus.readCurrentMilestone]
+	roadmapDates            func() roadmapDates // [Corpus.readRoadmapDates]
+	hiddenRoadmaps          func() []string     // [filetree.Tree.HiddenRoadmaps]
+	hiddenRoadmapWithPhases func() string       // [Corpus.findHiddenRoadmapWithPhases]
+	repository              func() fileList     // [Corpus.listRepository]
+	skippedAnchors          *sync.Map           // [Corpus.anchorsOfSkipped]
 }
 
 // A Domain is a folder with a document that defines principles.

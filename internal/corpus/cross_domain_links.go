@@ -134,7 +134,7 @@ func (c *Corpus) ownerOfAntiPattern(a *AntiPattern) string {
 // ownerOfPath is like ownerOf, for a path. Folders and files other than documents belong to the principles of
 // the domain around them.
 func (c *Corpus) ownerOfPath(name string) string {
-	if c.Document(name) != nil || c.Manifest.Plans(name) {
+	if c.Document(name) != nil || c.Plans(name) {
 		return name
 	}
 	dir := c.domainFolderAround(name)

@@ -17,8 +17,7 @@ type milestone struct {
 
 // readCurrentMilestone returns the zero value if all phases are complete.
 func (c *Corpus) readCurrentMilestone() milestone {
-	isOpen := func(p *RoadmapPhase) bool { return p.Status == PhasePending || p.Status == PhaseActive }
-	open := xslices.Filter(c.RoadmapPhases(), isOpen)
+	open := xslices.Filter(c.RoadmapPhases(), (*RoadmapPhase).isOpen)
 	if len(open) == 0 {
 		return milestone{}
 	}
@@ -30,7 +29,7 @@ func (c *Corpus) readCurrentMilestone() milestone {
 		}
 		for _, d := range p.Deliverables {
 			m.delivers[d.Path] = true
-			if isOpen(p) {
+			if p.isOpen() {
 				m.due[d.Path] = p
 			}
 		}

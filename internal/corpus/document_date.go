@@ -14,6 +14,8 @@ type DateSource uint8
 const (
 	// Undated means that the document has no date.
 	Undated DateSource = iota
+	// Recorded is a row of [Manifest.Dates].
+	Recorded
 	// FromManifest is a cell of the column Since.
 	FromManifest
 	// FromRoadmap is a deliverable of a phase.
@@ -32,49 +34,75 @@ type Date struct {
 	// title of the domain. File is nil if there is no such place.
 	File *source.File
 	Span source.Span
-	// Phase is the row of the roadmap that the date comes from, or nil.
+	// Phase is the row of the roadmap that the date or its phase comes from, or nil.
 	Phase *RoadmapPhase
 }
 
-// DateOf returns the date of a written or planned document. The section "Direction" of docs/format.md has the rule.
+// CellText returns the date as a cell of the manifest has it.
+func (d Date) CellText() string {
+	if d.Since == afterAll {
+		return NoPhase
+	}
+	return d.Text
+}
+
+// withPhaseOf completes a date that is only a milestone, if another date is a phase of that milestone.
+func (d Date) withPhaseOf(other Date) Date {
+	if d.Since != other.Since && d.Since.Includes(other.Since) {
+		d.Since = other.Since
+		d.Text = other.Text
+		d.Phase = other.Phase
+	}
+	return d
+}
+
+// DateOf returns the date of a written or planned document. No other function decides a date. The section
+// "Direction" of docs/format.md has the rule.
 func (c *Corpus) DateOf(name string) Date {
 	if date, isKept := c.keptDates[name]; isKept {
 		return date
 	}
+	if record := c.Manifest.RecordOf(name); record.Dated() {
+		return c.Manifest.dateIn(record, Recorded)
+	}
+	var named, inherited Date
+	if folder := c.domainFolderAround(name); folder != "" {
+		named = c.roadmapDates().byPath[name]
+		inherited = c.inheritedDate(name, folder)
+	}
 	row := c.Manifest.RowOf(name)
-	if row.Dated() {
-		date := Date{
-			Since:  row.Since,
-			Source: FromManifest,
-			Text:   row.SinceText,
-			File:   c.Manifest.Document.File,
-			Span:   row.NameSpan(),
-		}
-		if row.Unphased() {
-			date.Text = "no milestone"
-		}
-		return date
-	}
-	folder := c.domainFolderAround(name)
-	if folder == "" {
-		return Date{}
-	}
-	roadmap := c.roadmapDates()
-	if date, isNamed := roadmap.byPath[name]; isNamed {
-		return date
-	}
 	d := c.Document(name)
 	isUnlistedPage := row == nil && d != nil && d.Kind == KindPage // the manifest doesn't have to list a README
-	if !c.HasRoadmap() && !isUnlistedPage {
-		return Date{}
+	switch {
+	case row.HasOwnSince():
+		return c.Manifest.dateIn(row, FromManifest).withPhaseOf(named).withPhaseOf(inherited)
+	case named.Source != Undated:
+		return named
+	case row.Dated():
+		return c.Manifest.dateIn(row, FromManifest).withPhaseOf(inherited)
+	case c.HasRoadmap(), isUnlistedPage:
+		return inherited
 	}
+	return Date{}
+}
+
+// inheritedDate returns the date of the domain in a folder, or the assumed date for its principles themselves.
+func (c *Corpus) inheritedDate(name, folder string) Date {
 	if principles := config.PrinciplesOf(folder); name != principles {
 		return c.DateOf(principles)
 	}
-	date := roadmap.assumed
-	if d != nil {
+	date := c.roadmapDates().assumed
+	if d := c.Document(name); d != nil {
 		date.File = d.File
 		date.Span = d.TitleSpan
+	}
+	return date
+}
+
+func (m *Manifest) dateIn(row *ManifestRow, from DateSource) Date {
+	date := Date{Since: row.Since, Source: from, Text: row.SinceText, File: m.Document.File, Span: row.NameSpan()}
+	if row.Unphased() {
+		date.Text = "no milestone"
 	}
 	return date
 }
@@ -90,6 +118,40 @@ func (c *Corpus) WithDates(dates map[string]Date) *Corpus {
 // HasRoadmap reports whether the corpus has a roadmap with phases. If so, each document of a domain has a date.
 func (c *Corpus) HasRoadmap() bool { return c.roadmapDates().byPath != nil }
 
+// HasMilestones reports whether the roadmap or the manifest gives a milestone to any document of a domain.
+func (c *Corpus) HasMilestones() bool { return c.HasRoadmap() || c.statesDateBefore(afterAll) }
+
+// statesDateBefore reports whether the manifest gives an earlier date to a document of a domain.
+func (c *Corpus) statesDateBefore(since Since) bool {
+	isEarlier := func(r *ManifestRow) bool {
+		return r.Exists && r.dated && r.Since.Before(since) && c.domainFolderAround(r.Path) != ""
+	}
+	return c.Manifest != nil && slices.ContainsFunc(slices.Concat(c.Manifest.Dates, c.Manifest.Rows), isEarlier)
+}
+
+// IsFinished reports whether the phase of a date is complete, or all phases of its milestone. A date that the roadmap
+// doesn't have is finished once a later phase is complete, or if its milestone was archived.
+func (c *Corpus) IsFinished(date Date) bool {
+	since := date.Since
+	if date.Phase != nil { // the date leaves out the phase of the earliest milestone
+		since = date.Phase.Place
+	}
+	var matches, isOpen, isOvertaken bool
+	for _, p := range c.RoadmapPhases() {
+		isComplete := p.Status == StatusComplete
+		if since.Before(p.Place) {
+			isOvertaken = isOvertaken || isComplete
+		} else if !p.Place.Before(since) {
+			matches = true
+			isOpen = isOpen || !isComplete
+		}
+	}
+	if matches {
+		return !isOpen
+	}
+	return isOvertaken || since.Before(c.roadmapDates().assumed.Since)
+}
+
 // roadmapDates are the dates that the roadmap gives to documents.
 type roadmapDates struct {
 	// byPath has the earliest phase that names each path. A domain's folder means its principles.
@@ -98,7 +160,8 @@ type roadmapDates struct {
 }
 
 // readRoadmapDates ignores the status of phases. The phases of the earliest milestone count as one date, because the
-// first documents of a corpus are written together, and a roadmap often only sums them up.
+// first documents of a corpus are written together, and a roadmap often only sums them up. After an archive,
+// the manifest has older dates, so that milestone is an ordinary one.
 func (c *Corpus) readRoadmapDates() roadmapDates {
 	if len(c.RoadmapPhases()) == 0 {
 		return roadmapDates{}
@@ -107,10 +170,11 @@ func (c *Corpus) readRoadmapDates() roadmapDates {
 	earliest := Date{Source: Assumed, Text: phases[0].Version()}
 	earliest.Since, _ = ParseSince(earliest.Text)
 	dates := roadmapDates{byPath: map[string]Date{}, assumed: earliest}
+	hasArchive := c.statesDateBefore(earliest.Since)
 	for _, p := range slices.Backward(phases) { // so that the earliest phase wins
 		date := Date{Since: p.Place, Source: FromRoadmap, Text: p.ID, Phase: p}
 		date.File = c.Document(c.Config.Roadmap).File
-		if !earliest.Since.Before(p.Place) {
+		if earliest.Since.Includes(p.Place) && !hasArchive {
 			date.Since = earliest.Since
 			date.Text = earliest.Text
 		}

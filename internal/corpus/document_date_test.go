@@ -13,11 +13,15 @@ func TestDateOf(t *testing.T) {
 	files := map[string][]byte{
 		// The newest milestone comes first, so the order of the rows says nothing.
 		"ROADMAP.md": []byte("# Roadmap\n\n" +
-			"## v0.3" + head + "| 1 | pending | domains/ovens/racks.md, domains/trays/, domains/salt/grains.md |\n\n" +
+			"## v0.3" + head + "| 1 | pending | domains/ovens/racks.md, domains/trays/, domains/salt/{grains, jars, mills, rocks}.md |\n\n" +
 			"## v0.2" + head + "| 2 | complete | domains/trays/first-principles.md |\n\n" +
 			"## v0.1" + head + "| 4 | complete | domains/ovens/ |\n"),
 		"MANIFEST.md": []byte("# Manifest\n\n| Document | Since |\n| --- | --- |\n" +
-			"| `domains/trays/tins.md` | v0.2 P5 |\n| `domains/trays/molds.md` | – |\n"),
+			"| `domains/trays/tins.md` | v0.2 P5 |\n| `domains/trays/molds.md` | – |\n" +
+			"| `domains/trays/lids.md` | v0.2 |\n| `domains/salt/jars.md` | v0.3 |\n" +
+			"| `domains/salt/mills.md` | v0.2 |\n| `domains/salt/rocks.md` | v0.3 |\n| `domains/salt/pans.md` | v0.2 |\n\n" +
+			"| Domain | Guides | Since |\n| --- | --- | --- |\n| `domains/salt/` | grains, pans, bags | v0.1 |\n\n" +
+			"| Written in | Document |\n| --- | --- |\n| v0.2 P7 | `domains/salt/rocks.md` |\n"),
 	}
 	want := map[string]string{
 		"domains/ovens/first-principles.md": "v0.1",
@@ -29,6 +33,12 @@ func TestDateOf(t *testing.T) {
 		"domains/trays/liners.md":           "v0.2 P2",
 		"domains/trays/tins.md":             "v0.2 P5",
 		"domains/trays/molds.md":            "no milestone",
+		"domains/trays/lids.md":             "v0.2 P2", // the domain supplies the phase
+		"domains/salt/jars.md":              "v0.3 P1", // the roadmap supplies it
+		"domains/salt/mills.md":             "v0.2",    // the phase only revises it
+		"domains/salt/rocks.md":             "v0.2 P7", // recorded
+		"domains/salt/pans.md":              "v0.2",    // its own row outranks the shared one
+		"domains/salt/bags.md":              "v0.1",
 	}
 	for name := range want {
 		files[name] = []byte("# Title\n")

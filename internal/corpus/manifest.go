@@ -21,15 +21,16 @@ type Manifest struct {
 	Names []*ManifestRow
 	// Rows has one of the Names for each document. They are sorted by Since, then by position.
 	Rows []*ManifestRow
-	Acks []*Acknowledgement
+	// Dates are the rows of its tables "| Written in | Document |". They don't list or order their documents.
+	Dates []*ManifestRow
+	Acks  []*Acknowledgement
 	// Tables are its tables with a Path column.
-	Tables []*parse.Table
-	byPath map[string]*ManifestRow
-	acks   map[[2]string]*Acknowledgement // by From and To
+	Tables  []*parse.Table
+	byPath  map[string]*ManifestRow
+	records map[string]*ManifestRow        // the first of Dates for each path
+	acks    map[[2]string]*Acknowledgement // by From and To
 	// domains are the names of the domains whose first-principles it lists.
 	domains map[string]bool
-	// plannedDomains are the folders of the domains that it plans.
-	plannedDomains map[string]bool
 }
 
 // A ManifestRow is a document that a table row or a list item of the manifest names. One table row can name several.
@@ -98,10 +99,23 @@ func (r *ManifestRow) InPathColumn() bool {
 // Dated reports whether the row has a valid Since, which may be [NoPhase]. It is false for nil.
 func (r *ManifestRow) Dated() bool { return r != nil && r.dated }
 
-// IsDateTable reports whether a table of the manifest is "| Document | Since |". Such a table can keep the dates of
-// phases that the roadmap no longer has.
-func IsDateTable(t *parse.Table) bool {
-	return len(t.Header) == 2 && t.Name(0) == "document" && t.Name(1) == "since"
+// HasOwnSince reports whether the row is dated, and is about its document. It is false for nil.
+func (r *ManifestRow) HasOwnSince() bool { return r.Dated() && r.IsSubject }
+
+// readSince sets the date from a cell, which may be nil.
+func (r *ManifestRow) readSince(cell *parse.Block) {
+	if cell == nil {
+		return
+	}
+	r.SinceCell = cell
+	r.SinceText = strings.TrimSpace(cell.Prose.Text)
+	if since, ok := ParseSince(r.SinceText); ok {
+		r.Since = since
+		r.dated = true
+	} else if IsDash(r.SinceText) {
+		r.Since = afterAll
+		r.dated = true
+	}
 }
 
 // NoPhase is the value of the Since column for a document without a phase.
@@ -145,6 +159,11 @@ func (s Since) Before(o Since) bool {
 	return s.Compare(o) < 0
 }
 
+// Includes reports whether o is s, or a phase of the milestone s.
+func (s Since) Includes(o Since) bool {
+	return s == o || s == Since{Major: o.Major, Minor: o.Minor, Patch: o.Patch}
+}
+
 // ParseSince reads "v0.4 P2"; a phase may be missing.
 func ParseSince(text string) (Since, bool) {
 	version, phase, _ := strings.Cut(strings.TrimSpace(text), " ")
@@ -186,6 +205,14 @@ func (m *Manifest) RowOf(name string) *ManifestRow {
 	return m.byPath[name]
 }
 
+// RecordOf returns the row of a path among [Manifest.Dates], or nil.
+func (m *Manifest) RecordOf(name string) *ManifestRow {
+	if m == nil {
+		return nil
+	}
+	return m.records[name]
+}
+
 func (m *Manifest) listsDomain(name string) bool { return m != nil && m.domains[name] }
 
 // Plans reports whether the manifest lists a path that is not written yet.
@@ -223,11 +250,11 @@ func (c *Corpus) readManifest() {
 		return
 	}
 	m := &Manifest{
-		Document:       doc,
-		byPath:         map[string]*ManifestRow{},
-		domains:        map[string]bool{},
-		acks:           map[[2]string]*Acknowledgement{},
-		plannedDomains: map[string]bool{},
+		Document: doc,
+		byPath:   map[string]*ManifestRow{},
+		domains:  map[string]bool{},
+		acks:     map[[2]string]*Acknowledgement{},
+		records:  map[string]*ManifestRow{},
 	}
 	m.readNames(c)
 	if len(m.Names) == 0 && hasFormerNames(doc) && len(doc.TablesOf(FormerNamesSchema)) == len(doc.Tables) {
@@ -235,30 +262,49 @@ func (c *Corpus) readManifest() {
 	}
 	c.Manifest = m
 	m.chooseRows()
-	for _, t := range doc.TablesOf("acknowledgement") {
-		for _, row := range t.Rows {
-			m.Acks = append(m.Acks, &Acknowledgement{
-				Row:  row,
-				From: DocumentPath(t.Text(row, "From")),
-				To:   DocumentPath(t.Text(row, "To")),
-			})
-		}
-	}
+	m.readDates(c)
 	for _, r := range m.Rows {
 		r.Defines = config.DomainOf(r.Path)
 		if r.Defines != "" && (c.Core == nil || r.Path != c.Core.Path) {
 			m.domains[path.Base(r.Defines)] = true
 		}
-		if r.Planned && r.Defines != "" && r.Defines != "." {
-			m.plannedDomains[r.Defines] = true
-		}
 		if d := c.byPath[r.Path]; d != nil {
 			d.Row = r
 		}
 	}
+}
+
+// readDates sets Dates.
+func (m *Manifest) readDates(c *Corpus) {
+	for _, t := range m.Document.TablesOf(DatesSchema) {
+		for _, row := range t.Rows {
+			cell := t.Cell(row, "Document")
+			if cell == nil {
+				continue
+			}
+			text := cell.Prose.Text
+			r := &ManifestRow{Block: cell, Name: parse.Range{End: len(text)}, Span: row.Span, IsSubject: true}
+			r.Path = cmp.Or(c.documentAt(text), DocumentPath(text))
+			r.Exists = c.isFile(r.Path)
+			r.readSince(row.Cells[0])
+			m.Dates = append(m.Dates, r)
+			m.records[r.Path] = cmp.Or(m.records[r.Path], r)
+		}
+	}
+}
+
+// readAcknowledgements sets Acks. A row may name a planned domain, so the roadmap must be read.
+func (m *Manifest) readAcknowledgements(c *Corpus) {
+	for _, t := range m.Document.TablesOf("acknowledgement") {
+		for _, row := range t.Rows {
+			m.Acks = append(m.Acks, &Acknowledgement{
+				Row:  row,
+				From: c.acknowledged(DocumentPath(t.Text(row, "From"))),
+				To:   c.acknowledged(DocumentPath(t.Text(row, "To"))),
+			})
+		}
+	}
 	for _, a := range slices.Backward(m.Acks) {
-		a.From = c.acknowledged(a.From)
-		a.To = c.acknowledged(a.To)
 		m.acks[[2]string{a.From, a.To}] = a
 	}
 }
@@ -282,10 +328,7 @@ func (m *Manifest) chooseRows() {
 	for _, r := range m.Names {
 		// A row with a Path column outranks all others, but may have no date.
 		if chosen := m.byPath[r.Path]; r.dated && r.IsSubject && chosen.SinceText == "" {
-			chosen.Since = r.Since
-			chosen.SinceText = r.SinceText
-			chosen.SinceCell = r.SinceCell
-			chosen.dated = true
+			chosen.readSince(r.SinceCell)
 		}
 	}
 	m.Rows = xslices.Filter(m.Names, func(r *ManifestRow) bool { return m.byPath[r.Path] == r })
@@ -306,6 +349,8 @@ func (r *ManifestRow) outranks(earlier *ManifestRow) bool {
 		return speaks(r)
 	case r.dated != earlier.dated:
 		return r.dated
+	case r.HasOwnSince() != earlier.HasOwnSince():
+		return r.HasOwnSince()
 	}
 	return r.Since.Before(earlier.Since)
 }

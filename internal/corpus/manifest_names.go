@@ -88,15 +88,7 @@ func readColumns(row *parse.Row, names []*ManifestRow) {
 		return nil, ""
 	}
 	titleCell, title := column("title")
-	sinceCell, sinceText := column("since")
-	since, dated := ParseSince(sinceText)
-	if !dated {
-		since = Since{}
-	}
-	if IsDash(sinceText) {
-		since = afterAll
-		dated = true
-	}
+	sinceCell := row.Cell("since")
 	statusCell, status := column("status")
 	status = strings.ToLower(status)
 	if strings.IndexAny(status, "✓✔✅☑") == 0 {
@@ -112,10 +104,7 @@ func readColumns(row *parse.Row, names []*ManifestRow) {
 			r.TitleCell = titleCell
 			r.Title = title
 		}
-		r.SinceCell = sinceCell
-		r.SinceText = sinceText
-		r.Since = since
-		r.dated = dated
+		r.readSince(sinceCell)
 		r.StatusCell = statusCell
 		r.Status = status
 		r.Planned = status == "planned"

@@ -306,7 +306,7 @@ func (r *resolver) principle(m *parse.Mention) *Reference {
 			}
 			ref.Path = s.path
 			ref.Status = Unregistered
-			if r.c.Manifest.Plans(ref.Path) {
+			if r.c.Plans(ref.Path) {
 				ref.Status = Planned
 			}
 			return ref

@@ -94,7 +94,7 @@ func (r *resolver) findTarget(ref *Reference, candidates ...string) {
 		ref.Path = config.PrinciplesOf(written)
 		return
 	}
-	if i := slices.IndexFunc(candidates, r.c.Manifest.Plans); i >= 0 {
+	if i := slices.IndexFunc(candidates, r.c.Plans); i >= 0 {
 		ref.Status = Planned
 		ref.Path = candidates[i]
 		return
@@ -133,9 +133,9 @@ func (r *resolver) findOnDisk(ref *Reference, name string) bool {
 	return true
 }
 
-// plannedDomain reports whether the manifest plans a domain in a folder.
+// plannedDomain reports whether the principles of a domain in a folder are planned.
 func (c *Corpus) plannedDomain(dir string) bool {
-	return c.Manifest != nil && c.Manifest.plannedDomains[dir]
+	return dir != "." && c.Plans(config.PrinciplesOf(dir))
 }
 
 // folderTarget resolves a folder other than a domain to its index document, if it has one.
@@ -397,7 +397,7 @@ func (r *resolver) barePattern(m *parse.Mention) *Reference {
 		return nil
 	}
 	ref := &Reference{Kind: ToPattern, Status: Dangling, Bare: true, Path: path.Join(dir, "patterns.md")}
-	if r.c.Manifest.Plans(ref.Path) {
+	if r.c.Plans(ref.Path) {
 		ref.Status = Planned
 	}
 	domain := r.domainNamed(m.Domain())

@@ -34,8 +34,10 @@ func (p *RoadmapPhase) Version() string {
 	return version
 }
 
+func (p *RoadmapPhase) isOpen() bool { return p.Status == PhasePending || p.Status == PhaseActive }
+
 // RoadmapPhases returns the phases in the order of the roadmap. A row without a number or a milestone isn't a phase.
-func (c *Corpus) RoadmapPhases() []*RoadmapPhase { return c.phases() }
+func (c *Corpus) RoadmapPhases() []*RoadmapPhase { return c.phases }
 
 // deliverableHeaders are the names of the column with the deliverables of a phase, in lowercase.
 var deliverableHeaders = []string{"key deliverables", "deliverables", "deliverable"}
@@ -84,10 +86,10 @@ func (c *Corpus) findHiddenRoadmapWithPhases() string {
 	return ""
 }
 
-// readPhases reads the phase tables. The references of the roadmap must be resolved.
+// readPhases reads the phase tables. A site has no phases from a roadmap that it hides.
 func (c *Corpus) readPhases() (phases []*RoadmapPhase) {
 	d := c.Document(c.Config.Roadmap)
-	if d == nil {
+	if d == nil || d.hidden >= Unlisted {
 		return nil
 	}
 	room := maxDeliverables

@@ -1,12 +1,16 @@
 package corpus
 
 import (
+	"context"
 	"io/fs"
+	"maps"
 	"path"
 	"regexp"
 	"strings"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
 )
 
@@ -83,7 +87,7 @@ func (c *Corpus) deliverables(roadmap *Document, cell *parse.Block, most int) []
 		if in.Kind != parse.LinkText || in.Link == nil || in.Link.Kind == parse.AutoLink {
 			continue
 		}
-		if ref := roadmap.LinkReference(in.Link); ref != nil && ref.Path != "" {
+		if ref := roadmap.newResolver().destination(in.Link); ref.Path != "" {
 			add(&Deliverable{Path: path.Clean(ref.Path), Span: in.Link.Span, Linked: true})
 		}
 	}
@@ -105,4 +109,42 @@ func (c *Corpus) deliverablePath(word string) string {
 		return name
 	}
 	return ""
+}
+
+// Plans reports whether the manifest or an incomplete phase plans a document.
+func (c *Corpus) Plans(name string) bool { return c.planned[name] || c.Manifest.Plans(name) }
+
+// findPlanned returns the missing documents that an incomplete phase names. A domain's folder means its principles.
+// A Markdown link plans nothing, because it must work.
+func (c *Corpus) findPlanned() map[string]bool {
+	planned := map[string]bool{}
+	for _, p := range xslices.Filter(c.phases, (*RoadmapPhase).isOpen) {
+		for _, d := range p.Deliverables {
+			switch {
+			case d.Exists, d.Linked:
+			case source.IsMarkdown(d.Path):
+				planned[d.Path] = true
+			case d.Path == c.DomainFolder(d.Path) && path.Ext(d.Path) == "":
+				planned[config.PrinciplesOf(d.Path)] = true
+			}
+		}
+	}
+	return planned
+}
+
+// WithoutPlansFor returns the same corpus, except that the roadmap plans no document that an earlier revision has.
+// Such a document was deleted or moved, so the links to it are broken.
+func (c *Corpus) WithoutPlansFor(earlier *Corpus) *Corpus {
+	planned := maps.Clone(c.planned)
+	maps.DeleteFunc(planned, func(name string, _ bool) bool { return earlier.Document(name) != nil })
+	if len(planned) == len(c.planned) {
+		return c
+	}
+	documents := xslices.Map(c.Documents, func(d *Document) *parse.Document { return d.Document })
+	out := newCorpus(c.tree, c.Selection(), documents)
+	out.findDomains()
+	out.defineNames()
+	out.planned = planned
+	_ = out.resolveReferences(context.Background()) // it fails only if its context ends
+	return out
 }

@@ -23,8 +23,8 @@ func (d *Document) phaseName(m *parse.Mention) string {
 			return strings.TrimRight(version, ".,;:") + " " + number
 		}
 	}
-	if d.Row.Dated() {
-		milestone, _, _ := strings.Cut(d.Row.SinceText, " ")
+	if date := d.corpus.DateOf(d.Path); date.Source != Undated && date.Source != Assumed {
+		milestone, _, _ := strings.Cut(date.CellText(), " ")
 		return milestone + " " + number
 	}
 	return ""

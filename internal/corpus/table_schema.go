@@ -1,13 +1,10 @@
 package corpus
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"atelier/internal/base/diag"
-	"atelier/internal/base/fuzzy"
-	"atelier/internal/base/xslices"
 	"atelier/internal/parse"
 )
 
@@ -62,6 +59,11 @@ var (
 	duplicateText   = Report{Rule: duplicateKey.Rule, Severity: diag.Warning, Tier: diag.TierLast}
 	misnamedColumn  = Report{Rule: "format/unread-text", Tier: diag.TierStructure}
 	misnamedColumns = map[string]Report{MissingTable: misnamedColumn, MissingColumn: misnamedColumn}
+	keyedTable      = map[string]Report{
+		MissingTable:  misnamedColumn,
+		MissingColumn: misnamedColumn,
+		DuplicateRow:  duplicateKey,
+	}
 )
 
 // Report returns how a check of the whole table is reported.
@@ -184,6 +186,9 @@ const (
 // ManifestSchema is the name of the schema for the manifest's tables that start with a Path column.
 const ManifestSchema = "manifest"
 
+// DatesSchema is the name of the schema for [Manifest.Dates].
+const DatesSchema = "dates"
+
 // Schemas are the tables that atelier reads.
 var Schemas = []*Schema{
 	{
@@ -270,15 +275,7 @@ var Schemas = []*Schema{
 		Title: "table of documents",
 		In:    InManifest,
 		Columns: []Column{
-			{
-				Name:     "Path",
-				Type:     ListedDocument,
-				Required: true,
-				Filled:   true,
-				Unique:   true,
-				Report:   invalidCell,
-				Help:     "enter the path of an existing document, or remove the row",
-			},
+			documentColumn("Path"),
 			{Name: "Title"},
 			{Name: "Since", Type: Phase},
 			{Name: "Status", Type: Words, Words: []string{StatusComplete, "planned"}},
@@ -288,6 +285,16 @@ var Schemas = []*Schema{
 			MissingColumn: misnamedColumn,
 			DuplicateRow:  duplicateKey,
 		},
+	},
+	{
+		Name:  DatesSchema,
+		Title: "table of recorded dates",
+		In:    InManifest,
+		Columns: []Column{
+			{Name: "Written in", Type: Phase, Filled: true, Report: invalidCell, Help: "use a date such as “v0.4 P2”"},
+			documentColumn("Document"),
+		},
+		Reports: keyedTable,
 	},
 	{
 		Name:  "acknowledgement",
@@ -367,6 +374,19 @@ var Schemas = []*Schema{
 	},
 }
 
+// documentColumn returns a column of the manifest that names one document per row.
+func documentColumn(name string) Column {
+	return Column{
+		Name:     name,
+		Type:     ListedDocument,
+		Required: true,
+		Filled:   true,
+		Unique:   true,
+		Report:   invalidCell,
+		Help:     "enter the path of an existing document, or remove the row",
+	}
+}
+
 // register returns the schema of a table that defines ids. titles are alternative "Title" headers.
 func register(kind RegisterKind, head string, titles ...string) *Schema {
 	return &Schema{
@@ -387,113 +407,6 @@ func register(kind RegisterKind, head string, titles ...string) *Schema {
 				Help:   "use “table” or “fence”, or leave the cell empty",
 			},
 		},
-		Reports: map[string]Report{
-			MissingTable:  misnamedColumn,
-			MissingColumn: misnamedColumn,
-			DuplicateRow:  duplicateKey,
-		},
+		Reports: keyedTable,
 	}
-}
-
-// A Table is a table with a schema.
-type Table struct {
-	*parse.Table
-	Schema   *Schema
-	Document *Document
-	columns  []int // the table's index for each schema column, or -1
-	title    int   // in a trace table, the index of the column with the titles, or -1
-}
-
-// readTables finds the tables that match or nearly match a schema.
-func (d *Document) readTables() {
-	d.findPhaseTables()
-	d.findAntiPatternTables()
-	for _, t := range d.Tables {
-		if t.Generated {
-			continue
-		}
-		if s := d.Schema(t); s != nil {
-			d.SchemaTables = append(d.SchemaTables, cmp.Or(d.antiPatternTables[t], d.traceTables[t], newTable(d, t, s)))
-			continue
-		}
-		for _, s := range Schemas {
-			if s.In.Contains(d) && (fuzzy.IsTypo(t.Name(0), s.Columns[0].Name) || s.Content) {
-				d.NearTables = append(d.NearTables, newTable(d, t, s))
-			}
-		}
-	}
-}
-
-// Schema returns the schema of a table in a document, or nil.
-func (d *Document) Schema(t *parse.Table) *Schema {
-	if trace := d.traceTables[t]; trace != nil && trace.Schema.In.Contains(d) {
-		return trace.Schema
-	}
-	if register := d.antiPatternTables[t]; register != nil {
-		return register.Schema
-	}
-	s := schemaOf(t, placesOf(d))
-	if s != nil && s.In == InRoadmap && !d.phaseTables[t] {
-		return nil
-	}
-	return s
-}
-
-func schemaOf(t *parse.Table, at Places) *Schema {
-	name := t.Name(0)
-	for _, s := range Schemas {
-		if s.In&at != 0 && s.Columns[0].HasName(name) && s.Name != string(antiPatterns) {
-			return s
-		}
-	}
-	return nil
-}
-
-func newTable(d *Document, t *parse.Table, s *Schema) *Table {
-	out := &Table{Table: t, Schema: s, Document: d}
-	for i := range s.Columns {
-		out.columns = append(out.columns, s.Columns[i].In(t))
-	}
-	return out
-}
-
-// TablesOf returns the tables of a document that have the schema with that name.
-func (d *Document) TablesOf(schema string) []*Table {
-	return xslices.Filter(d.SchemaTables, func(t *Table) bool { return t.Schema.Name == schema })
-}
-
-// Column returns the index of a schema column in the table, or -1.
-func (t *Table) Column(name string) int {
-	i := slices.IndexFunc(t.Schema.Columns, func(c Column) bool { return c.Name == name })
-	if i < 0 {
-		return -1
-	}
-	return t.columns[i]
-}
-
-// Cell returns a row's cell in a schema column, or nil.
-func (t *Table) Cell(row *parse.Row, column string) *parse.Block {
-	if i := t.Column(column); i >= 0 && i < len(row.Cells)-row.Missing {
-		return row.Cells[i]
-	}
-	return nil
-}
-
-// Text returns the trimmed text of a cell, or "".
-func (t *Table) Text(row *parse.Row, column string) string {
-	if cell := t.Cell(row, column); cell != nil {
-		return strings.TrimSpace(cell.Prose.Text)
-	}
-	return ""
-}
-
-// roleOf returns the role of the references in a table.
-func (d *Document) roleOf(t *parse.Table) Role {
-	if d.traceTables[t] != nil {
-		return InTrace
-	}
-	if s := d.Schema(t); s != nil {
-		return cmp.Or(s.Role, InProse)
-	}
-	return InProse
 }

@@ -140,6 +140,9 @@ func (s *Snapshot) newChecker(ctx context.Context, o CheckOptions) (c *checker, 
 func (c *checker) run(ctx context.Context, s *Snapshot) (check.Result, error) {
 	options := c.options
 	options.InScope = func(d *diag.Diagnostic) bool { return c.covers(s, d) }
+	if base := options.Base; base != nil {
+		base.OldPaths = changes.RenamedPaths(base.Corpus, s.corpus)
+	}
 	result, err := check.Run(ctx, c.corpusOf(s), allRules(), options)
 	if err != nil {
 		return result, err
@@ -154,12 +157,13 @@ func (c *checker) run(ctx context.Context, s *Snapshot) (check.Result, error) {
 	}), nil
 }
 
-// corpusOf returns the corpus to check. In a change, an edit of the roadmap doesn't redate existing documents.
+// corpusOf returns the corpus to check. In a change, existing documents keep their dates, and aren't planned.
 func (c *checker) corpusOf(s *Snapshot) *corpus.Corpus {
 	if c.options.Base == nil {
 		return s.corpus
 	}
-	return changes.WithOldDates(c.options.Base.Corpus, s.corpus)
+	before := c.options.Base.Corpus
+	return changes.WithOldDates(before, s.corpus.WithoutPlansFor(before))
 }
 
 func (c *checker) findings(s *Snapshot, result check.Result) *report.Findings {

@@ -221,9 +221,7 @@ func (v *verifier) unreadTables(tables []*corpus.MatrixTable) {
 // their domains don't link to each other.
 func (v *verifier) links() []string {
 	c := v.Corpus
-	hasMilestones := c.HasRoadmap() || slices.ContainsFunc(c.Documents, func(d *corpus.Document) bool {
-		return d.Domain != nil && d.Row.Dated() && !d.Row.Unphased()
-	})
+	hasMilestones := c.HasMilestones()
 	verified := 0
 	var undated []string // one end of each link without a direction
 	for _, d := range v.Corpus.Documents {

@@ -69,13 +69,16 @@ func compareMissingCores(p *check.Pass, d *corpus.Document) {
 // compareDomainPhases reports derived documents from an earlier phase than their principles.
 func compareDomainPhases(p *check.Pass, m *corpus.Manifest) {
 	for _, d := range p.Corpus.Documents {
-		if d.Kind != corpus.KindDerived || d.Row == nil || !d.Row.Since.HasPhase {
+		if d.Kind != corpus.KindDerived || !d.Row.HasOwnSince() || !d.Row.Since.HasPhase {
 			continue
 		}
-		if base := d.Domain.First.Row; base.Dated() && d.Row.Since.Before(base.Since) {
+		base := d.Domain.First.Row
+		date := p.Corpus.DateOf(d.Path)
+		if base.Dated() && date.Source == corpus.FromManifest && date.Since.Before(p.Corpus.DateOf(base.Path).Since) {
 			found := diag.At(m.Document.File, CellSpan(d.Row.SinceCell), d.Path).
 				Say("%s is listed as older than the principles that it derives from", d.Path).
-				Help("correct one of the phases").
+				Help("correct one of the phases; if the guide moved here, record its date "+
+					"in a table “| Written in | Document |”").
 				See(m.Document.File, CellSpan(base.SinceCell), "the phase of the principles")
 			found.Group = base.Path
 			p.Report(found)
@@ -114,7 +117,7 @@ func compareAcknowledgements(p *check.Pass, m *corpus.Manifest) {
 	for _, a := range m.Acks {
 		ends := [2]string{a.From, a.To}
 		unknown := slices.IndexFunc(ends[:], func(name string) bool {
-			return m.RowOf(name) == nil && p.Corpus.Document(name) == nil
+			return m.RowOf(name) == nil && p.Corpus.Document(name) == nil && !p.Corpus.Plans(name)
 		})
 		found := diag.At(m.Document.File, CellSpan(a.Cells[0]), a.From+" "+a.To)
 		switch {
@@ -132,17 +135,13 @@ func compareAcknowledgements(p *check.Pass, m *corpus.Manifest) {
 	}
 }
 
-// compareAcknowledgement compares an acknowledged back-link with the Since of the documents, and
+// compareAcknowledgement compares an acknowledged back-link with the dates of the documents, and
 // with the status of its decision.
 func compareAcknowledgement(c *corpus.Corpus, a *corpus.Acknowledgement) *diag.Diagnostic {
-	from := c.Manifest.RowOf(a.From)
-	to := c.Manifest.RowOf(a.To)
-	fromCore := c.Core != nil && a.From == c.Core.Path
-	if from.Dated() && to.Dated() && to.Since.Before(from.Since) && !from.Planned && !fromCore {
-		file := c.Manifest.Document.File
-		found := diag.At(file, CellSpan(a.Cells[0]), a.From+" "+a.To).
-			See(file, to.Span, "the row of the target").
-			See(file, from.Span, "the row of the source")
+	if from := c.Document(a.From); from != nil && c.DirectionOf(from, a.To) == corpus.Forward {
+		found := diag.At(c.Manifest.Document.File, CellSpan(a.Cells[0]), a.From+" "+a.To)
+		seeDate(found, "the target", c.DateOf(a.To))
+		seeDate(found, "the source", c.DateOf(a.From))
 		found.Severity = diag.Warning
 		return found.Say("this row acknowledges a back-link, but %s is older than %s", a.To, a.From).
 			Help("swap the two paths, or remove the row")

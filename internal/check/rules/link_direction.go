@@ -16,12 +16,13 @@ var sharedAcknowledgements = check.NewShared(acknowledgements)
 func backLinksIn(p *check.Pass, d *corpus.Document) {
 	for _, x := range d.Crossings() {
 		if p.Corpus.IsBackLink(d, x.OwnerPath) && x.Problem != corpus.NoAnchor {
-			p.Report(backLink(p.Corpus, x))
+			p.Report(backLink(p, x))
 		}
 	}
 }
 
-func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
+func backLink(p *check.Pass, x corpus.Crossing) *diag.Diagnostic {
+	c := p.Corpus
 	to := x.OwnerPath
 	d := diag.At(x.From.File, x.Span, to)
 	d.Group = x.From.Path + " " + to
@@ -35,7 +36,7 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 		seeDate(d, "this document", older)
 		seeDate(d, "the newer document", newer)
 		seeLostSince(c, d, x)
-		helpAcknowledge(c, d, "link from the newer document instead. To correct a date, "+howToDate(c), x)
+		helpAcknowledge(p, d, "link from the newer document instead. To correct a date, "+howToDate(c), x)
 	}
 	if x.Path != to && x.Status != corpus.External {
 		d.Message += "; " + InQuotes(x.Text) + " belongs to that document"
@@ -56,14 +57,32 @@ func backLink(c *corpus.Corpus, x corpus.Crossing) *diag.Diagnostic {
 }
 
 // helpAcknowledge sets a help that offers a remedy, and the table that acknowledges some links instead.
-func helpAcknowledge(c *corpus.Corpus, d *diag.Diagnostic, remedy string, links ...corpus.Crossing) {
-	d.Help("%s. To allow a link, add this table to %s, with your reason", remedy, c.Config.FormerNamesFile())
-	d.MayWeaken()
+func helpAcknowledge(p *check.Pass, d *diag.Diagnostic, remedy string, links ...corpus.Crossing) {
+	d.Help("%s. To allow a link, add this table to %s, with your reason", remedy, p.Config.FormerNamesFile())
+	isOld := func(x corpus.Crossing) bool { return !MayAcknowledge(p, x.From) }
+	if slices.ContainsFunc(links, isOld) {
+		d.MayWeaken()
+	} else {
+		d.Hint += ". The row needs no administrator if the same pull request adds the linking document"
+	}
 	d.Snippet = []string{"| From | To | Why |", "| --- | --- | --- |"}
 	for _, x := range links[:min(len(links), maxPlaces)] {
 		row := fmt.Sprintf("| `%s` | `%s` | |", x.From.Path, x.OwnerPath)
 		d.Snippet = append(d.Snippet, plaintext.SafeLine(row))
 	}
+}
+
+// MayAcknowledge reports whether a change may acknowledge the links of a document without an administrator. The
+// document must be new, and date from work that is unfinished in the base. Without a base, any document of the
+// current milestone may be new.
+func MayAcknowledge(p *check.Pass, d *corpus.Document) bool {
+	if p.Base == nil {
+		return d.Domain != nil && p.Corpus.IsNewWork(d)
+	}
+	before := p.Base.Corpus
+	date := p.Corpus.DateOf(d.Path)
+	isNew := p.Base.Document(d.Path) == nil
+	return isNew && before.HasRoadmap() && date.Source != corpus.Undated && !before.IsFinished(date)
 }
 
 // seeDate adds the place that a document's date comes from.
@@ -99,7 +118,10 @@ func seeLostSince(c *corpus.Corpus, found *diag.Diagnostic, links ...corpus.Cros
 
 // howToDate says how to give a document another date. The roadmap can't redate a document that exists.
 func howToDate(c *corpus.Corpus) string {
-	const inManifest = "set the document's “Since” in the manifest"
+	inManifest := "set the document's “Since” in the manifest"
+	if c.Manifest != nil && len(c.Manifest.Dates) > 0 {
+		inManifest = "set the document's “Written in” in the manifest"
+	}
 	if c.HasRoadmap() {
 		return inManifest + ", or name a new document in the roadmap phase that creates it"
 	}
@@ -122,7 +144,8 @@ func mutualLinks(p *check.Pass) {
 			isSettled := c.DirectionOf(d, x.OwnerPath) != corpus.Unordered ||
 				c.Manifest.Acknowledges(d.Path, x.OwnerPath) != nil
 			hasOwnFinding := lacksSince(c, d) || lacksSince(c, x.Owner)
-			if isSettled || hasOwnFinding || seen[x.OwnerPath] || (d.Kind == corpus.KindGuide && !d.Row.Dated()) {
+			isUndatedGuide := d.Kind == corpus.KindGuide && c.DateOf(d.Path).Source == corpus.Undated
+			if isSettled || hasOwnFinding || seen[x.OwnerPath] || isUndatedGuide {
 				continue
 			}
 			seen[x.OwnerPath] = true
@@ -152,7 +175,7 @@ func mutualLinks(p *check.Pass) {
 			found.See(from.File, from.Span, "both documents have the same date: "+from.Text)
 		}
 		dating := cmp.Or(check.AdoptAdvice(c), howToDate(c))
-		helpAcknowledge(c, found, "remove the links in one direction. To say which domain is newer, "+dating, there...)
+		helpAcknowledge(p, found, "remove the links in one direction. To say which domain is newer, "+dating, there...)
 		p.Report(found)
 	}
 }

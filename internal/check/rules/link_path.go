@@ -24,8 +24,10 @@ func linkDangling(p *check.Pass, d *corpus.Document) {
 
 func missingTarget(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	mayBePlan := ref.From.Kind == corpus.KindRoadmap && ref.Link == nil // a roadmap names future work
+	row := c.Manifest.RowOf(ref.Path)
 	switch {
-	case ref.Status == corpus.Planned && ref.From.Kind != corpus.KindManifest:
+	case ref.Status == corpus.Planned && ref.From.Kind == corpus.KindManifest && (row == nil || row.Planned):
+	case ref.Status == corpus.Planned:
 		return plannedLink(c, ref).InfoIf(mayBePlan)
 	case ref.Status == corpus.Dangling && ref.Problem == corpus.NoTarget:
 		return danglingLink(c, ref, mayBePlan)
@@ -113,9 +115,9 @@ func plannedLink(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 	d := atPath(ref).About(ref.Path, c.Config.Manifest).Help("write the document, or remove the link until it exists")
 	d.Severity = diag.Warning
 	d.Tier = diag.TierLast
-	if row := c.Manifest.RowOf(ref.Path); row != nil && row.SinceText != "" {
-		return d.Say("“%s” is planned for %s, but doesn't exist yet", d.Target, row.SinceText).
-			With(relatedRow(c, row, "its row in the manifest"))
+	if date := c.DateOf(ref.Path); date.File != nil && date.Source != corpus.Assumed {
+		seeDate(d, "it", date)
+		return d.Say("“%s” is planned for %s, but doesn't exist yet", d.Target, date.Text)
 	}
 	return d.Say("“%s” is planned, but doesn't exist yet", d.Target)
 }
@@ -209,7 +211,7 @@ func atPath(ref *corpus.Reference) *diag.Diagnostic {
 	return diag.At(ref.From.File, PathSpan(ref), writtenPath(ref)).InfoIf(ref.Unverifiable)
 }
 
-// lists reports whether a path is in the manifest's first column or the roadmap's deliverables.
+// lists reports whether a path is in a table of paths in the manifest, or among the roadmap's deliverables.
 func lists(c *corpus.Corpus, ref *corpus.Reference) bool {
 	if ref.Mention == nil || ref.Mention.Block.Table == nil {
 		return false
@@ -322,11 +324,6 @@ func escapePath(name string) string {
 // relatedTitle returns the title of a document as a related location.
 func relatedTitle(d *corpus.Document, message string) diag.Related {
 	return diag.Related{File: d.File, Span: d.TitleSpan, Message: message, Title: true}
-}
-
-// relatedRow returns a manifest row as a related location.
-func relatedRow(c *corpus.Corpus, row *corpus.ManifestRow, message string) diag.Related {
-	return diag.Related{File: c.Manifest.Document.File, Span: row.NameSpan(), Message: message}
 }
 
 // firstCell returns the first cell of a row, or the row if it has no cells.

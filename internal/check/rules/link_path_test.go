@@ -101,7 +101,7 @@ func TestLinkRelatedLocations(t *testing.T) {
 		}},
 		{"link/dangling", "the row that plans it", []edit{{decisions, topOf, topOf + "\nSee `domains/newer/topic`.\n"}}, []string{
 			"write the document, or remove the link until it exists", "domains/newer/topic",
-			"MANIFEST.md:11:4 its row in the manifest",
+			"MANIFEST.md:11:4 the row that dates it",
 		}},
 		{"link/missing-anchor", "the nearest anchor", []edit{{decisions, topOf, topOf + "\nSee [a](../domains/older/patterns.md#what-violate-the-patterns).\n"}}, []string{
 			"link to an existing heading", "domains/older/patterns.md#what-violate-the-patterns",

@@ -77,15 +77,14 @@ func frontMatterMismatch(
 
 func manifestMissing(p *check.Pass) {
 	c := p.Corpus
-	hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0
+	m := c.ManifestDocument()
+	hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0 || len(m.TablesOf(corpus.DatesSchema)) > 0
 	roadmapSuffices := c.HasRoadmap() && (hasOtherPurpose || ReadableManifest(c) != nil)
 	if len(c.Domains) == 0 || c.Config.Manifest == "" || roadmapSuffices {
 		return
 	}
-	m := c.ManifestDocument()
 	const consequence = "so atelier can't find every back-link"
 	const help = "list the documents or the domains, for example in a “| Path | Since |” table"
-	isDated := func(d *corpus.Document) bool { return d.Domain != nil && d.Row.Dated() && !d.Row.Unphased() }
 	switch {
 	case m == nil:
 		first := cmp.Or(c.Core, c.Domains[0].First)
@@ -98,7 +97,7 @@ func manifestMissing(p *check.Pass) {
 			found.Severity = diag.Error
 		}
 		p.Report(found.Say("%s lists no documents, %s", m.Path, consequence).Help(help))
-	case len(c.Domains) > 1 && !slices.ContainsFunc(c.Documents, isDated):
+	case len(c.Domains) > 1 && !c.HasMilestones():
 		p.Report(diag.At(m.File, TitleSpan(m), "Since").InfoIf(true).
 			Say("%s has no milestones for the domains, %s", m.Path, consequence).
 			Help("%s", cmp.Or(check.AdoptAdvice(c), "add a “Since” column with values such as “v0.4” or “v0.4 P2”")))
@@ -111,7 +110,8 @@ func hasInvalidSince(c *corpus.Corpus, row *corpus.ManifestRow) bool {
 	if row.SinceCell == nil || row.Dated() {
 		return false
 	}
-	isDatedElsewhere := c.Manifest.RowOf(row.Path).Dated() || c.DateOf(row.Path).Source == corpus.FromRoadmap
+	from := c.DateOf(row.Path).Source
+	isDatedElsewhere := c.Manifest.RowOf(row.Path).Dated() || from == corpus.FromRoadmap || from == corpus.Recorded
 	return plaintext.OneLine(row.SinceText) != "" || !isDatedElsewhere
 }
 
@@ -161,8 +161,11 @@ func manifestMissingDocuments(p *check.Pass, d *corpus.Document) {
 	}
 }
 
-// inTableOfPaths reports whether a block of the manifest is a cell that [corpus.ManifestSchema] checks as a path.
+// inTableOfPaths reports whether a block of the manifest is a cell that a schema checks as a [corpus.ListedDocument].
 func inTableOfPaths(b *parse.Block) bool {
+	if b.Table != nil && b.Table.Name(0) == "written in" {
+		return b.Table.Name(b.Column) == "document"
+	}
 	return b.Table != nil && b.Column == 0 && b.Table.Name(0) == "path"
 }
 

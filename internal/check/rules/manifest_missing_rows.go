@@ -48,7 +48,7 @@ func manifestUnlistedDocument(p *check.Pass) {
 		for _, d := range missing {
 			found.Covers(d.File, TitleSpan(d), path.Base(d.Path), m.Document.Path+" doesn't list "+d.Path)
 		}
-		if edit, ok := rows.insert(missing); ok {
+		if edit, ok := rows.insert(c, missing); ok {
 			found.Fix = &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}, AddsLines: true}
 			if len(missing) > 1 {
 				found.Fix.Title = fmt.Sprintf("add its %d rows to the manifest", len(missing))
@@ -71,7 +71,7 @@ func MissingManifestRows(c *corpus.Corpus, documents ...*corpus.Document) []diag
 		if !IsUnlisted(c, d) {
 			continue
 		}
-		if edit, ok := rows.insert([]*corpus.Document{d}); ok {
+		if edit, ok := rows.insert(c, []*corpus.Document{d}); ok {
 			edits = append(edits, edit)
 		}
 	}
@@ -117,8 +117,8 @@ func (w *rowWriter) neighbor(d *corpus.Document) *corpus.ManifestRow {
 }
 
 // insert returns the edit that adds rows for documents of one folder after their neighbor. It fails unless that
-// is in a Path column. Only the front matter can give a row a phase.
-func (w *rowWriter) insert(documents []*corpus.Document) (edit diag.Edit, ok bool) {
+// is in a Path column.
+func (w *rowWriter) insert(c *corpus.Corpus, documents []*corpus.Document) (edit diag.Edit, ok bool) {
 	neighbor := w.neighbor(documents[0])
 	if len(w.manifest.Tables) == 0 || (neighbor != nil && !neighbor.InPathColumn()) {
 		return edit, false
@@ -131,10 +131,14 @@ func (w *rowWriter) insert(documents []*corpus.Document) (edit diag.Edit, ok boo
 	}
 	var text strings.Builder
 	for _, d := range documents {
+		since := corpus.NoPhase
+		if date := c.DateOf(d.Path); c.IsNewWork(d) && date.Source != corpus.Undated && date.Source != corpus.Assumed {
+			since = date.CellText() // any other value would redate the document
+		}
 		values := map[string]string{
 			"path":   "`" + d.Path + "`",
 			"title":  cellMarkdown(d),
-			"since":  cmp.Or(d.Front.Since.Text, corpus.NoPhase),
+			"since":  cmp.Or(d.Front.Since.Text, since),
 			"status": corpus.StatusComplete,
 		}
 		text.WriteString("\n|")

@@ -211,9 +211,9 @@ func isDue(c *corpus.Corpus, e *corpus.Entry) bool {
 	if !ok || c.Manifest == nil {
 		return true
 	}
-	return slices.ContainsFunc(c.Manifest.Rows, func(r *corpus.ManifestRow) bool {
-		_, dated := corpus.ParseSince(r.SinceText)
-		return dated && !r.Planned && r.Since.Compare(since) >= 0
+	return slices.ContainsFunc(c.Documents, func(d *corpus.Document) bool {
+		written, isDated := corpus.ParseSince(c.DateOf(d.Path).Text)
+		return isDated && written.Compare(since) >= 0
 	})
 }
 

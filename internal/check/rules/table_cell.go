@@ -66,7 +66,11 @@ func (c *tableCell) explain(found *diag.Diagnostic) {
 			}
 		}
 	case corpus.ListedDocument:
-		c.explainDocument(found)
+		if c.table.Schema.Name == corpus.DatesSchema {
+			c.removeRecord(found)
+		} else {
+			c.explainDocument(found)
+		}
 	case corpus.Words:
 		if unknown := unknownWords(text, c.column.Words); len(unknown) == 1 {
 			if near := fuzzy.Nearest(unknown[0], c.column.Words); near != "" {
@@ -127,6 +131,17 @@ func (c *tableCell) explainDocument(found *diag.Diagnostic) {
 		c.suggest(found, "`"+d.Path+"`", sameFolder || sameName)
 		found.Related = []diag.Related{relatedTitle(d, "this document isn't listed")}
 	}
+}
+
+// removeRecord adds the fix that removes the date of a missing document. The fix isn't safe if the row has other text,
+// or if its path may be a typo.
+func (c *tableCell) removeRecord(found *diag.Diagnostic) {
+	name := c.checks.listedIn[c.Block].Path
+	cells := strings.Trim(found.File.Slice(c.row.Text), "|` ")
+	isPlain := strings.TrimRight(strings.TrimSuffix(cells, name), "|` ") == c.table.Text(c.row, "Written in")
+	isDeleted := c.checks.base != nil && c.checks.base.Corpus.Document(name) != nil
+	isTypo := func(ref *corpus.Reference) bool { return fuzzy.IsTypo(name, ref.Suggestion()) }
+	found.Suggest("remove the row", rowLine(found.File, c.row), "").SafeIf(isPlain && (isDeleted || !c.names(isTypo)))
 }
 
 // empty completes the finding for an empty cell. A completely empty row can be removed.
@@ -239,6 +254,8 @@ func (c *tableCell) wrong() string {
 		return "isn't a document"
 	case corpus.ListedDocument:
 		return "doesn't exist"
+	case corpus.Phase:
+		return "isn't a valid milestone and phase"
 	case corpus.Words:
 		return "isn't “" + strings.Join(c.column.Words, "” or “") + "”"
 	case corpus.ViolationID:
@@ -262,7 +279,7 @@ func (c *tableCell) values() []string {
 		return nil
 	case corpus.ListedDocument:
 		if listed := c.checks.listedIn[c.Block]; listed != nil {
-			return []string{listed.Path}
+			return []string{c.column.Name + " " + listed.Path} // a listed document may also have a recorded date
 		}
 		return nil
 	case corpus.RegisterID:

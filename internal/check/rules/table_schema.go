@@ -37,6 +37,7 @@ func tableInvalidCell(p *check.Pass, d *corpus.Document) {
 // tableChecks compares tables with their schemas.
 type tableChecks struct {
 	corpus *corpus.Corpus
+	base   *check.Base                   // may be nil
 	found  map[string][]*diag.Diagnostic // by the name of the rule
 	first  map[uniqueValue]*tableCell    // the first cell with each unique value
 	*tableTargets
@@ -46,7 +47,7 @@ type tableChecks struct {
 type tableTargets struct {
 	// unlisted returns the documents that the manifest doesn't list, by title and by path in lower case.
 	unlisted func() map[string]*corpus.Document
-	// listedIn has the document that each cell in a Path column of the manifest names.
+	// listedIn has the document that each cell in a Path column of the manifest, or in its recorded dates, names.
 	listedIn map[*parse.Block]*corpus.ManifestRow
 	// titled are principles by the path of their domain and their title.
 	titled map[string]*corpus.Principle
@@ -55,6 +56,7 @@ type tableTargets struct {
 func checkTables(p *check.Pass, d *corpus.Document) *tableChecks {
 	t := &tableChecks{
 		corpus:       p.Corpus,
+		base:         p.Base,
 		tableTargets: sharedTableTargets.Get(p),
 		found:        map[string][]*diag.Diagnostic{},
 		first:        map[uniqueValue]*tableCell{},
@@ -70,7 +72,8 @@ func readTableTargets(c *corpus.Corpus) *tableTargets {
 		titled:   map[string]*corpus.Principle{},
 	}
 	if c.Manifest != nil {
-		for _, row := range xslices.Filter(c.Manifest.Names, (*corpus.ManifestRow).InPathColumn) {
+		listed := xslices.Filter(c.Manifest.Names, (*corpus.ManifestRow).InPathColumn)
+		for _, row := range append(listed, c.Manifest.Dates...) {
 			t.listedIn[row.Block] = row
 		}
 	}

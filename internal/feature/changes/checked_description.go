@@ -34,9 +34,8 @@ type revision struct {
 	files map[string]string
 	// domains are the domains of both revisions, by their current names.
 	domains map[string]*corpus.Domain
-	// dated are the documents of both revisions whose links have a direction, and that have a date in the base.
-	// change/redated-document reports the edits of the roadmap, so their documents are left out.
-	dated []*corpus.Document
+	// ownLinks has the source and the target of each link that the change may acknowledge.
+	ownLinks map[[2]string]bool
 }
 
 // revisionsOf returns the base and the current revision.
@@ -52,14 +51,12 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	base.hasMoves = current.hasMoves
 	base.files = followDocuments(before, after)
 	current.files = base.files
-	redated := oldDates(before, after)
+	current.ownLinks = map[[2]string]bool{}
 	for _, d := range after.Documents {
-		_, hasOwnRule := redated[d.Path]
-		old := before.Document(cmp.Or(current.oldPaths[d.Path], d.Path))
-		hasDirection := after.FolderOf(d) != "" || d.Kind == corpus.KindGuide
-		if old != nil && hasDirection && !hasOwnRule && before.DateOf(old.Path).Source != corpus.Undated {
-			base.dated = append(base.dated, old)
-			current.dated = append(current.dated, d)
+		if rules.MayAcknowledge(p, d) {
+			for _, x := range d.Crossings() {
+				current.ownLinks[[2]string{d.Path, x.OwnerPath}] = true
+			}
 		}
 	}
 	base.domains = map[string]*corpus.Domain{}
@@ -94,7 +91,6 @@ func describeChecks(r *revision) description {
 	d := description{
 		"baseline":           r.baselineEntries(),
 		"unchecked files":    r.uncheckedFiles(),
-		"dates":              r.dates(),
 		"acknowledged links": r.acknowledgedLinks(),
 		"agent tools":        r.agentTools(),
 	}
@@ -252,17 +248,17 @@ func stem(name string) string {
 	return path.Base(name)
 }
 
-// dates lists the date of each document, which decides which links are back-links.
-func (r *revision) dates() *watchedList {
+// restatedDates lists the existing documents to which the manifest gives another date.
+func (r *revision) restatedDates(before *corpus.Corpus) *watchedList {
 	list := &watchedList{added: "redates %s"}
-	for _, d := range r.dated {
-		date := r.corpus.DateOf(d.Path)
-		place := rules.AtFile(r.corpus, d.Path)
+	old := oldDates(before, r.corpus, restated)
+	for _, name := range slices.Sorted(maps.Keys(old)) {
+		date := r.corpus.DateOf(name)
+		place := rules.AtFile(r.corpus, name)
 		if date.File != nil {
 			place = diag.At(date.File, date.Span, "")
 		}
-		key := fmt.Sprint(cmp.Or(r.oldPaths[d.Path], d.Path), date.Since)
-		list.add(key, d.Path+": it now has "+cmp.Or(date.Text, "no date"), place)
+		list.add(name, describeRedating(name, old[name], date), place)
 	}
 	return list
 }
@@ -282,34 +278,11 @@ func (r *revision) backdatedDocuments(before *corpus.Corpus) *watchedList {
 		} else if !date.Since.Before(r.corpus.DateOf(d.Domain.First.Path).Since) {
 			continue
 		}
-		if date.Phase != nil { // the date leaves out the phase of the earliest milestone
-			date.Since = date.Phase.Place
-			date.Text = date.Phase.ID
-		}
-		if (date.Phase != nil || date.Source == corpus.FromManifest) && isFinished(before.RoadmapPhases(), date.Since) {
-			list.add(d.Path, subject+" to "+date.Text, diag.At(date.File, date.Span, ""))
+		if date.File != nil && date.Source != corpus.Assumed && before.IsFinished(date) {
+			list.add(d.Path, subject+" to "+cmp.Or(idOf(date.Phase), date.Text), diag.At(date.File, date.Span, ""))
 		}
 	}
 	return list
-}
-
-// isFinished reports whether a phase is complete, or all phases of a milestone. If the roadmap doesn't have it, it is
-// finished once a later phase is complete.
-func isFinished(phases []*corpus.RoadmapPhase, since corpus.Since) bool {
-	var matches, isOpen, isOvertaken bool
-	for _, p := range phases {
-		isComplete := p.Status == corpus.StatusComplete
-		if since.Before(p.Place) {
-			isOvertaken = isOvertaken || isComplete
-		} else if !p.Place.Before(since) {
-			matches = true
-			isOpen = isOpen || !isComplete
-		}
-	}
-	if matches {
-		return !isOpen
-	}
-	return isOvertaken
 }
 
 // acknowledgedLinks lists the links that may go in either direction.
@@ -320,6 +293,9 @@ func (r *revision) acknowledgedLinks() *watchedList {
 		return list
 	}
 	for _, a := range m.Acks {
+		if r.ownLinks[[2]string{a.From, a.To}] {
+			continue
+		}
 		key := cmp.Or(r.oldPaths[a.From], a.From) + " " + cmp.Or(r.oldPaths[a.To], a.To)
 		list.add(key, "from "+a.From+" to "+a.To, diag.At(m.Document.File, a.Text, ""))
 	}

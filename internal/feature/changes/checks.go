@@ -18,7 +18,7 @@ var Checks = check.Catalog{
 		},
 		{
 			Name:     "change/redated-document",
-			Summary:  "an edit of the roadmap changes the date of an existing document",
+			Summary:  "the date of an existing document changes as a side effect",
 			Severity: diag.Error,
 			Tier:     diag.TierIndependent,
 			Stage:    check.StageChange,

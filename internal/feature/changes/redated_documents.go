@@ -14,67 +14,111 @@ import (
 	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/filetree"
-	"atelier/internal/parse"
 )
 
-// oldDates returns the dates that an edit of the roadmap has changed or removed, by the current paths of their
-// documents. The dates have no file, because their rows are in the base.
-func oldDates(before, after *corpus.Corpus) map[string]corpus.Date {
-	after = after.WithDates(nil)
-	was, is := before.Document(before.Config.Roadmap), after.Document(after.Config.Roadmap)
-	if was == nil || (is != nil && is.File.Text == was.File.Text) {
-		return nil
+// A dateChange says what a change does to the date of an existing document.
+type dateChange uint8
+
+const (
+	sameDate dateChange = iota
+	// sideEffect is a new date that nobody wrote, as after a planned revision, an archive, or a move.
+	sideEffect
+	// restated is a new date that the manifest states.
+	restated
+)
+
+// compareDates compares the dates of a document in two revisions. No other function does.
+func compareDates(before, after *corpus.Corpus, old, now *corpus.Document) dateChange {
+	from, to := before.DateOf(old.Path), after.DateOf(now.Path)
+	hasDirection := after.FolderOf(now) != "" || now.Kind == corpus.KindGuide
+	manifestAddsPhase := from.Since.Includes(to.Since) && to.Phase == nil
+	switch {
+	case !hasDirection, from.Source == corpus.Undated, from.Since == to.Since, manifestAddsPhase:
+		return sameDate
+	case after.Manifest.RecordOf(now.Path) != nil, editsSince(old, now):
+		return restated
+	case now.Row.HasOwnSince() && !now.Row.Since.Includes(from.Since):
+		return restated
+	case old.Domain == nil, now.Domain == nil, now == now.Domain.First, old.Path != now.Path:
+		return sideEffect
 	}
+	was, is := old.Domain.First, now.Domain.First
+	followsDomain := from.Since == before.DateOf(was.Path).Since && to.Since == after.DateOf(is.Path).Since
+	if followsDomain && compareDates(before, after, was, is) == restated {
+		return restated
+	}
+	return sideEffect
+}
+
+// editsSince reports whether a document keeps its path, but has another value in its Since cell.
+func editsSince(old, now *corpus.Document) bool {
+	hasCell := now.Row != nil && now.Row.SinceCell != nil
+	return hasCell && old.Path == now.Path && old.Row.Dated() && old.Row.Since != now.Row.Since
+}
+
+// oldDates returns the dates in the base of the documents with one kind of change, by their current paths. The dates
+// have no file, because their rows are in the base.
+func oldDates(before, after *corpus.Corpus, kind dateChange) map[string]corpus.Date {
+	after = after.WithDates(nil)
 	dates := map[string]corpus.Date{}
 	for old, now := range matchDocuments(before, after).now {
-		from, to := before.DateOf(old.Path), after.DateOf(now.Path)
-		wasByRoadmap := from.Source == corpus.FromRoadmap || from.Source == corpus.Assumed
-		if now.Domain != nil && wasByRoadmap && to.Source != corpus.FromManifest && to.Text != from.Text {
-			from.File = nil
-			dates[now.Path] = from
+		if compareDates(before, after, old, now) == kind {
+			date := before.DateOf(old.Path)
+			date.File = nil
+			dates[now.Path] = date
 		}
 	}
 	return dates
 }
 
-// WithOldDates returns the corpus after a change, with the dates that its documents had before an edit of the roadmap.
-// Then only change/redated-document reports that edit, and no link changes its direction.
+// WithOldDates returns the corpus after a change, without the side effects on its dates. Then only
+// change/redated-document reports them, and no link changes its direction.
 func WithOldDates(before, after *corpus.Corpus) *corpus.Corpus {
-	return after.WithDates(oldDates(before, after))
+	if severity, isSet := before.Config.SeverityOf("change/redated-document"); isSet && severity < diag.Error {
+		return after // the new dates can reach the default branch
+	}
+	return after.WithDates(oldDates(before, after, sideEffect))
 }
 
 func changeRedatedDocument(p *check.Pass) {
 	c := p.Corpus.WithDates(nil)
-	dates := oldDates(p.Base.Corpus, c)
-	if len(dates) == 0 {
-		return
-	}
+	dates := oldDates(p.Base.Corpus, c, sideEffect)
 	edited := editedPhases(p.Base.Corpus, c)
 	byRow := map[*corpus.RoadmapPhase][]string{} // nil has the documents that no edited row explains
 	for _, name := range slices.Sorted(maps.Keys(dates)) {
 		row := cmp.Or(edited[idOf(c.DateOf(name).Phase)], edited[idOf(dates[name].Phase)])
 		byRow[row] = append(byRow[row], name)
 	}
-	fix := keepDates(c, dates)
+	fix := recordDates(c, dates)
 	for row, names := range byRow {
+		old := dates[names[0]]
 		found := rules.AtFile(c, c.Config.Roadmap)
-		subject := "this edit of the roadmap"
-		if row != nil {
+		subject := "this change"
+		switch {
+		case row != nil:
 			found.Span = rules.CellSpan(row.Cells[0])
 			subject = "the row of " + row.ID
+		case p.Base.Corpus.Document(names[0]) == nil:
+			found = rules.AtFile(c, names[0])
+			subject = "this move"
+		case old.Phase == nil && old.Source != corpus.Assumed:
+			found = rules.AtFile(c, p.Base.Corpus.Config.Manifest)
 		}
-		found.Say("%s changes the date of “%s” from %s to %s",
-			subject, names[0], dates[names[0]].Text, cmp.Or(c.DateOf(names[0]).Text, "none"))
+		found.Say("%s redates %s", subject, describeRedating(names[0], old, c.DateOf(names[0])))
 		if len(names) > 1 {
-			found.Message += ", and redates " + plaintext.Count(len(names)-1, "more document")
+			found.Message += ", and " + plaintext.Count(len(names)-1, "more document")
 		}
 		found.Fix = fix
 		found.Help("an existing document keeps its date; to record it in %s, run %s", c.Config.Manifest, p.FixCommand())
 		if fix == nil {
-			found.Help("undo the edit, or keep each date as a “Since” in a manifest that atelier reads")
+			found.Help("undo the change, or record each date in a manifest that atelier reads")
 		}
 		p.Report(found)
 	}
+}
+
+func describeRedating(name string, from, to corpus.Date) string {
+	return fmt.Sprintf("“%s” from %s to %s", name, from.Text, cmp.Or(to.Text, "no date"))
 }
 
 // idOf returns the id of a phase, or "" for nil.
@@ -101,8 +145,8 @@ func editedPhases(before, after *corpus.Corpus) map[string]*corpus.RoadmapPhase 
 	return edited
 }
 
-// keepDates returns the fix that writes dates to the manifest, or nil if atelier wouldn't read them there.
-func keepDates(c *corpus.Corpus, dates map[string]corpus.Date) *diag.Fix {
+// recordDates returns the fix that writes dates to the manifest, or nil if atelier wouldn't read them there.
+func recordDates(c *corpus.Corpus, dates map[string]corpus.Date) *diag.Fix {
 	name := c.Config.Manifest
 	manifest := c.Document(name)
 	var text strings.Builder
@@ -118,40 +162,30 @@ func keepDates(c *corpus.Corpus, dates map[string]corpus.Date) *diag.Fix {
 		edit.File.IsNew = true
 		text.WriteString("# Manifest")
 	}
-	if rules.ReadableManifest(c) == nil { // a manifest that lists one document must list them all
-		text.WriteString("\n\n## Documents\n")
-		for _, d := range c.Documents {
-			if rules.IsUnlisted(c, d) {
-				fmt.Fprintf(&text, "\n- `%s`", d.Path)
-			}
-		}
-	}
-	if table := dateTable(c); table != nil {
+	if table := dateTable(manifest); table != nil {
 		edit.Span.End = table.Span.End
 	} else {
 		text.WriteString("\n\n## Dates\n\nThese documents keep their dates, whatever the roadmap says.\n\n" +
-			"| Document | Since |\n| --- | --- |")
+			"| Written in | Document |\n| --- | --- |")
 	}
-	for _, domain := range c.Domains {
-		for _, d := range domain.Documents {
-			if date, isKept := dates[d.Path]; isKept {
-				fmt.Fprintf(&text, "\n| `%s` | %s |", strings.ReplaceAll(d.Path, "|", `\|`), date.Text)
-			}
-		}
+	for _, document := range slices.Sorted(maps.Keys(dates)) {
+		fmt.Fprintf(&text, "\n| %s | `%s` |", dates[document].CellText(), strings.ReplaceAll(document, "|", `\|`))
 	}
 	if edit.Span.End == len(edit.File.Text) {
 		text.WriteByte('\n')
 	}
 	edit.Span.Start = edit.Span.End
 	edit.Text = text.String()
-	return &diag.Fix{Title: "write the old dates to " + name, Safe: true, Edits: []diag.Edit{edit}}
+	return &diag.Fix{Title: "record the dates in " + name, Safe: true, Edits: []diag.Edit{edit}}
 }
 
-// dateTable returns the manifest's first table of dates, or nil.
-func dateTable(c *corpus.Corpus) *parse.Table {
-	if m := rules.ReadableManifest(c); m != nil {
-		if i := slices.IndexFunc(m.Document.Tables, corpus.IsDateTable); i >= 0 {
-			return m.Document.Tables[i]
+// dateTable returns the first table of dates without other columns, or nil. The manifest may be nil.
+func dateTable(manifest *corpus.Document) *corpus.Table {
+	if manifest != nil {
+		for _, t := range manifest.TablesOf(corpus.DatesSchema) {
+			if len(t.Header) == 2 && t.HasColumn("document") {
+				return t
+			}
 		}
 	}
 	return nil

@@ -43,6 +43,7 @@ func changeWeakenedCheck(p *check.Pass) {
 	base, current := revisionsOf(p)
 	before := describeChecks(base)
 	after := describeChecks(current)
+	after["dates"] = current.restatedDates(base.corpus)
 	after["backdated documents"] = current.backdatedDocuments(base.corpus)
 	help := "undo this, or ask a reviewer to confirm it, because atelier may now check less"
 	if base.corpus.Config.WeakeningNote() != "" {

@@ -234,7 +234,7 @@ func (p *Plan) rewriteListedPaths(plain []corpus.PlainPath) {
 		return
 	}
 	if m := p.corpus.Manifest; m != nil {
-		for _, row := range m.Names {
+		for _, row := range slices.Concat(m.Names, m.Dates) {
 			p.rewriteListedName(row)
 		}
 		for _, row := range m.Acks {

@@ -23,8 +23,8 @@ func contradictions(p *check.Pass) {
 	}
 }
 
-// compareDocumentPhases compares each Since with the first phase that delivers the document.
-// Later phases may list the document again, because they extend it.
+// compareDocumentPhases reports a Since that is later than the first phase that delivers the document. An earlier Since
+// means that the phase revises the document.
 func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 	type delivery struct {
 		phase *Phase
@@ -42,20 +42,12 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 	}
 	for _, row := range m.Rows {
 		delivered := first[row.Path]
-		stated := l.Phase(row.Since)
-		if delivered == nil || !row.Dated() || rules.SameSince(row.SinceText, delivered.ID) {
+		date := p.Corpus.DateOf(row.Path)
+		if delivered == nil || date.Source != corpus.FromManifest || !delivered.Place.Before(date.Since) {
 			continue
 		}
-		laterWithoutPhase := !row.Since.HasPhase && row.Since.Compare(delivered.Place) > 0
-		if stated == nil && !laterWithoutPhase {
+		if date.Since.HasPhase && l.Phase(date.Since) == nil {
 			continue // roadmapUnknownPhase reports a phase that the roadmap lacks
-		}
-		_, inFolder := spans[delivery{stated, path.Dir(row.Path)}]
-		if row.Since.Compare(delivered.Place) < 0 && (inFolder || len(stated.Deliverables) == 0) {
-			continue // the earlier phase doesn't list its files one by one
-		}
-		if row.Since.Before(delivered.Place) && !p.Corpus.InCollection(row.Path) {
-			continue // later phases extend shared files, such as the matrix
 		}
 		found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).
 			Say("the phase of %s is “%s” in the manifest, but “%s” in the roadmap",
@@ -86,7 +78,8 @@ func undeliveredDocuments(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		phase := l.Phase(row.Since)
 		dir := path.Dir(row.Path)
 		omitted := row.Exists && p.Corpus.InCollection(row.Path) && !listed[row.Path] && !listed[dir]
-		if omitted && row.Dated() && phase != nil && folders[[2]string{phase.ID, dir}] {
+		isBySince := p.Corpus.DateOf(row.Path).Source == corpus.FromManifest
+		if omitted && isBySince && phase != nil && folders[[2]string{phase.ID, dir}] {
 			found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).
 				See(l.Roadmap.File, phase.NumberSpan, "the phase")
 			found.Severity = diag.Warning

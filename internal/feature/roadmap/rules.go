@@ -73,7 +73,7 @@ func uncovered(l *Plan, r *Requirement, unnamed bool) *diag.Diagnostic {
 }
 
 // roadmapUnknownPhase compares each Since with the roadmap. The roadmap may leave out phases before
-// its first one, the milestones of planned documents, and the phases in a table of dates.
+// its first one, and the milestones of planned documents.
 func roadmapUnknownPhase(p *check.Pass) {
 	l := sharedPlan.Get(p)
 	m := p.Corpus.Manifest
@@ -84,7 +84,7 @@ func roadmapUnknownPhase(p *check.Pass) {
 	for _, row := range m.Rows {
 		since, ok := corpus.ParseSince(row.SinceText)
 		isUnknown := ok && since.HasPhase && since.Compare(first.Place) > 0 && l.Phase(since) == nil
-		if isUnknown && !row.Planned && !corpus.IsDateTable(row.SinceCell.Table) {
+		if isUnknown && !row.Planned {
 			found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.SinceText).About(l.Roadmap.Path)
 			found.Group = row.SinceText
 			p.Report(found.Say("the roadmap has no phase “%s”", row.SinceText).
