@@ -178,6 +178,8 @@ func (r *Repository) shallow(ctx context.Context) bool {
 
 // MergeBase returns the last common commit of HEAD and rev. Unlike git, it prefers a remote branch to a tag of the
 // same name. Otherwise, anyone who can push a tag named origin/main could choose the base of a pull request.
+//
+// During an uncommitted merge, the result is the same as after its commit.
 func (r *Repository) MergeBase(ctx context.Context, rev string) (string, error) {
 	remote := "refs/remotes/" + rev
 	if _, err := r.run(ctx, "show-ref", "--verify", "--quiet", remote); err == nil {
@@ -187,7 +189,8 @@ func (r *Repository) MergeBase(ctx context.Context, rev string) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	out, err := r.run(ctx, "merge-base", "HEAD", commit)
+	args := []string{"merge-base", "--end-of-options", commit, "HEAD"}
+	out, err := r.run(ctx, append(args, r.mergeHeads(ctx)...)...)
 	switch {
 	case err == nil:
 		return strings.TrimSpace(string(out)), nil
@@ -196,6 +199,17 @@ func (r *Repository) MergeBase(ctx context.Context, rev string) (string, error) 
 			"run git fetch --unshallow", rev)
 	}
 	return "", fmt.Errorf("HEAD and %s have no common commit", rev)
+}
+
+// mergeHeads returns the commits that an uncommitted merge brings in. It reads git's file, because the name
+// MERGE_HEAD could also be a tag.
+func (r *Repository) mergeHeads(ctx context.Context) []string {
+	dir, err := r.run(ctx, "rev-parse", "--absolute-git-dir")
+	if err != nil {
+		return nil
+	}
+	heads, _ := os.ReadFile(strings.TrimSuffix(string(dir), "\n") + "/MERGE_HEAD") // it exists only during a merge
+	return strings.Fields(string(heads))
 }
 
 // Message returns the message of the commit that a revision names, as UTF-8.
