@@ -3,7 +3,6 @@ package check
 import (
 	"regexp"
 	"slices"
-	"strings"
 	"sync"
 
 	"atelier/internal/base/config"
@@ -111,7 +110,6 @@ func (p *Pass) Forward() []*diag.Diagnostic {
 	for _, problem := range p.runner.problems() {
 		if problem.Rule == p.rule.Name {
 			d := *problem
-			d.Weakens = strings.Contains(d.Hint, config.FileName) // it offers to exclude an unreadable file
 			p.Report(&d)
 		}
 	}

@@ -44,7 +44,7 @@ func (t *Tree) findMisnamed(sel *Selection, want string, content *regexp.Regexp)
 		if data, _ := t.Read(name); content.Match(data) {
 			found := diag.At(source.NewFile(name, nil), source.Span{}, want).About(want).
 				Say("atelier doesn't read this file because its name isn't “%s”", want).
-				Help("rename the file, or set its name in %s", config.FileName)
+				Help("rename the file, or set its name in %s", config.FileName).MayWeaken()
 			found.Rule = "format/unread-file"
 			t.Problems = append(t.Problems, found)
 			return

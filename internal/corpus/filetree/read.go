@@ -75,8 +75,7 @@ func unreadable(name string, err error) *parse.Document {
 		message = "the file no longer exists"
 		hint = "run the command again"
 	case errors.Is(err, fs.ErrPermission):
-		message = "the file can't be read: permission denied"
-		hint = "make the file readable (chmod), or exclude it in atelier.yaml"
+		return parse.Excludable(name, "the file can't be read: permission denied", "make the file readable (chmod)")
 	}
 	return parse.Unreadable(name, message, hint)
 }
