@@ -157,10 +157,16 @@ func (s *State) checkDerivedFields() *diag.Diagnostic {
 		if f.name == "phase_tag" && s.TagBase == "" {
 			continue // the tag is in the roadmap
 		}
-		if f.value != "" && f.value != f.want && !strings.HasPrefix(f.value, f.want+"-") {
-			return s.problem(f.name, "%s is %s, but for %s it must be %s", f.name, f.value, s.ID(), f.want).
-				See(s.File, s.Span("phase"), "the phase")
+		if f.value == "" || f.value == f.want || strings.HasPrefix(f.value, f.want+"-") {
+			continue
 		}
+		if base, hasPhase := strings.CutSuffix(f.value, fmt.Sprint(".", s.Phase)); hasPhase && f.name == "phase_tag" {
+			return s.problem(f.name, "phase_tag is %s, but tag_base is %s", s.Tag, s.TagBase).
+				Help("if tag_base is outdated, set it to %s; otherwise, set phase_tag to %s", base, f.want).
+				See(s.File, s.Span("tag_base"), "the start of each tag")
+		}
+		return s.problem(f.name, "%s is %s, but for %s it must be %s", f.name, f.value, s.ID(), f.want).
+			See(s.File, s.Span("phase"), "the phase")
 	}
 	return nil
 }
