@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"atelier/internal/base/diag"
 	"atelier/internal/base/jsonio"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 )
 
@@ -23,7 +25,12 @@ type Baseline struct {
 	Entries []BaselineEntry
 	// File is the text it was read from.
 	File *source.File
-	used map[string]Mistake // by fingerprint; the last check sets it
+	// IsInRoot means that File has its path from the corpus root, so that a fix can edit it.
+	IsInRoot bool
+
+	// The last check sets these, by fingerprint.
+	used  map[string]Mistake
+	moved map[string]BaselineEntry // the entry to put in its place
 }
 
 // A Mistake is what an entry accepts, without the text around it. Unlike the entry, it comes from a finding.
@@ -121,28 +128,27 @@ const UnreadTraces = "unread traces"
 
 // NewBaseline returns a baseline that accepts the given findings, with one entry per place.
 func NewBaseline(c *corpus.Corpus, ds []*diag.Diagnostic) *Baseline {
-	b := &Baseline{Entries: slices.Concat(BaselineEntries(c, ds)...)}
-	slices.SortFunc(b.Entries, func(x, y BaselineEntry) int {
+	return sortedBaseline(slices.Concat(BaselineEntries(c, ds)...))
+}
+
+func sortedBaseline(entries []BaselineEntry) *Baseline {
+	slices.SortFunc(entries, func(x, y BaselineEntry) int {
 		return strings.Compare(x.Path+"\x00"+x.Rule+"\x00"+x.Fingerprint, y.Path+"\x00"+y.Rule+"\x00"+y.Fingerprint)
 	})
-	return b
+	return &Baseline{Entries: entries}
 }
 
 // BaselineEntries returns, for each finding, the entries that accept it: one per place.
 func BaselineEntries(c *corpus.Corpus, ds []*diag.Diagnostic) [][]BaselineEntry {
 	entries := make([][]BaselineEntry, len(ds))
-	for i, fingerprints := range PlaceFingerprints(c, ds, nil) {
-		d := ds[i]
-		for j, fingerprint := range fingerprints {
-			e := BaselineEntry{Rule: d.Rule, Path: d.File.Path, Fingerprint: fingerprint, Message: d.Message}
-			if len(d.Places) > 1 {
-				e.Path = d.Places[j].File.Path
-				e.Message = d.Places[j].Message
-			}
-			entries[i] = append(entries[i], e)
-		}
+	for i, places := range placesOf(c, ds, moves{}) {
+		entries[i] = xslices.Map(places, func(p *place) BaselineEntry { return p.entry(ds[i].Rule) })
 	}
 	return entries
+}
+
+func (p *place) entry(rule string) BaselineEntry {
+	return BaselineEntry{rule, p.File.Path, p.fingerprint, p.Message}
 }
 
 // Encode returns the baseline as JSON, with one entry per line so that it merges well.
@@ -169,26 +175,25 @@ func (b *Baseline) Encode() ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// accept marks the findings that the baseline accepts.
-func (b *Baseline) accept(c *corpus.Corpus, ds []*diag.Diagnostic) map[*diag.Diagnostic]bool {
-	known := map[string]bool{}
-	for _, e := range b.Entries {
-		known[e.Fingerprint] = true
-	}
-	b.used = map[string]Mistake{}
-	accepted := map[*diag.Diagnostic]bool{}
-	isKnown := func(fingerprint string) bool { return known[fingerprint] }
-	for i, fingerprints := range PlaceFingerprints(c, ds, nil) {
-		d := ds[i]
-		b.used[fingerprints[0]] = Mistake{d.Rule, d.File.Path, d.Target}
-		for j, place := range d.Places {
-			b.used[fingerprints[j]] = Mistake{d.Rule, place.File.Path, place.Name}
-		}
-		if !HasNewPlace(d, fingerprints, isKnown) {
-			accepted[d] = true
+// Fingerprints returns those of all entries. The baseline may be nil.
+func (b *Baseline) Fingerprints() map[string]bool {
+	set := map[string]bool{}
+	if b != nil {
+		for _, e := range b.Entries {
+			set[e.Fingerprint] = true
 		}
 	}
-	return accepted
+	return set
+}
+
+func (b *Baseline) isMoved(e BaselineEntry) bool { return b.moved[e.Fingerprint].Rule != "" }
+
+// moveEntries returns the fix that replaces the entries of moved places.
+func (b *Baseline) moveEntries() *diag.Fix {
+	others := slices.DeleteFunc(slices.Clone(b.Entries), b.isMoved)
+	content, _ := sortedBaseline(slices.AppendSeq(others, maps.Values(b.moved))).Encode() // never fails for strings
+	edit := diag.Edit{File: b.File, Span: source.Span{End: b.File.Size()}, Text: string(content)}
+	return &diag.Fix{Title: "update the paths in the baseline", Safe: true, Edits: []diag.Edit{edit}}
 }
 
 // Prune returns the baseline without stale or duplicate entries.
@@ -208,7 +213,7 @@ func (b *Baseline) Prune() *Baseline {
 func (b *Baseline) Stale() (entries []BaselineEntry, spans []source.Span) {
 	places := map[string]source.Span{}
 	for _, e := range b.Entries {
-		if _, isUsed := b.MistakeOf(e); !isUsed {
+		if _, isUsed := b.MistakeOf(e); !isUsed && !b.isMoved(e) {
 			places[e.Fingerprint] = source.Span{}
 		}
 	}

@@ -42,7 +42,7 @@ func (r *runner) compareWithBase(others Result) []*diag.Diagnostic {
 	if len(own) == 0 {
 		return nil
 	}
-	hidden := r.hidden(others.Diagnostics, others.Baselined)
+	hidden := r.hidden(others.Diagnostics)
 	maps.Copy(hidden, own)
 	return xslices.Filter(withhold(r.corpus, all, hidden), func(d *diag.Diagnostic) bool { return own[d] })
 }

@@ -6,11 +6,15 @@ import (
 	"encoding/hex"
 	"fmt"
 	"hash"
+	"maps"
+	"path"
 	"slices"
+	"strings"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
@@ -18,45 +22,69 @@ import (
 // Fingerprints identifies findings across revisions. A fingerprint covers the rule, path, block
 // text, target, and position among identical findings. Line numbers and wrapping don't affect it.
 func Fingerprints(c *corpus.Corpus, ds []*diag.Diagnostic) []string {
-	return fingerprintsAs(c, ds, nil)
+	return xslices.Map(ownPlaces(c, ds, moves{}), func(p *place) string { return p.fingerprint })
 }
 
-// PlaceFingerprints returns, for each finding, one fingerprint per place. A finding without [diag.Diagnostic.Places]
-// has only its own fingerprint. before maps renamed files to their old paths, and may be nil.
-func PlaceFingerprints(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]string) [][]string {
-	out := make([][]string, len(ds))
+// A place is one mistake of a finding, with its identity across revisions.
+type place struct {
+	diag.Place
+	// key is the same for twins, which are places that differ only in their position. fingerprint is unique.
+	key, fingerprint string
+	age              age
+	// candidates are the twins that may be the new one instead, including this one.
+	candidates []*place
+}
+
+// placesOf returns the places of each finding, identified as before some moves. A finding without
+// [diag.Diagnostic.Places] has one place, with its own fingerprint.
+func placesOf(c *corpus.Corpus, ds []*diag.Diagnostic, m moves) [][]*place {
+	out := make([][]*place, len(ds))
 	ordinals := map[string]int{}
-	for i, own := range fingerprintsAs(c, ds, before) {
+	for i, own := range ownPlaces(c, ds, m) {
 		if len(ds[i].Places) == 0 {
-			out[i] = []string{own}
+			out[i] = []*place{own}
 		}
-		for _, place := range ds[i].Places {
-			path := cmp.Or(before[place.File.Path], place.File.Path)
-			name := cmp.Or(before[place.Name], place.Name) // it may be the target of a link
-			key := ds[i].Rule + "\x00" + path + "\x00" + plaintext.OneLine(name)
+		for _, p := range ds[i].Places {
+			path := cmp.Or(m.oldPaths[p.File.Path], p.File.Path)
+			key := ds[i].Rule + "\x00" + path + "\x00" + m.undo(p.Name)
 			ordinals[key]++
 			sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%d", key, ordinals[key]))
-			out[i] = append(out[i], hex.EncodeToString(sum[:16]))
+			out[i] = append(out[i], &place{Place: p, key: key, fingerprint: hex.EncodeToString(sum[:16])})
 		}
 	}
 	return out
 }
 
-// HasNewPlace reports whether one of a finding's [PlaceFingerprints] is new. If only some of them are, it moves the
-// finding to the first new place, because that is the one to fix.
-func HasNewPlace(d *diag.Diagnostic, fingerprints []string, isOld func(fingerprint string) bool) bool {
-	i := slices.IndexFunc(fingerprints, func(fingerprint string) bool { return !isOld(fingerprint) })
-	if i >= 0 && slices.ContainsFunc(fingerprints, isOld) {
-		d.File = d.Places[i].File
-		d.Span = d.Places[i].Span
-		d.Message = d.Places[i].Message
-	}
-	return i >= 0
+// moves are the renamed documents of a change. The zero value has none.
+type moves struct {
+	oldPaths map[string]string
+	oldNames *strings.Replacer
 }
 
-func fingerprintsAs(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]string) []string {
-	out := make([]string, len(ds))
-	ordinals := map[[sha256.Size]byte]int{}
+func newMoves(oldPaths map[string]string) moves {
+	var pairs []string
+	for _, now := range slices.Backward(slices.Sorted(maps.Keys(oldPaths))) { // a longer path must come first
+		old := oldPaths[now]
+		pairs = append(pairs, now, old, path.Base(now), path.Base(old))
+		if strings.Contains(now, "/") {
+			pairs = append(pairs, source.TrimMarkdownExt(now), source.TrimMarkdownExt(old))
+		}
+	}
+	return moves{oldPaths, strings.NewReplacer(pairs...)}
+}
+
+// undo returns a text on one line, with the old path of each moved document that it names.
+func (m moves) undo(text string) string {
+	if m.oldNames != nil {
+		text = m.oldNames.Replace(text)
+	}
+	return plaintext.OneLine(text)
+}
+
+// ownPlaces returns the place at which each finding is shown.
+func ownPlaces(c *corpus.Corpus, ds []*diag.Diagnostic, m moves) []*place {
+	out := make([]*place, len(ds))
+	ordinals := map[string]int{}
 	// A long passage can have many findings, so hash it once per rule.
 	type start struct {
 		rule string
@@ -64,19 +92,20 @@ func fingerprintsAs(c *corpus.Corpus, ds []*diag.Diagnostic, before map[string]s
 	}
 	started := map[start]hash.Cloner{}
 	for i, d := range ds {
-		at := start{d.Rule, passageOf(c, d)}
+		at := start{d.Rule, passageOf(c, d.File, d.Span)}
 		if started[at] == nil {
-			path := cmp.Or(before[d.File.Path], d.File.Path)
+			path := cmp.Or(m.oldPaths[d.File.Path], d.File.Path)
 			h := sha256.New().(hash.Cloner)
-			fmt.Fprintf(h, "%s\x00%s\x00%s\x00", d.Rule, path, at.text())
+			fmt.Fprintf(h, "%s\x00%s\x00%s\x00", d.Rule, path, m.undo(at.text()))
 			started[at] = h
 		}
 		h, _ := started[at].Clone() // never fails for SHA-256
-		fmt.Fprint(h, plaintext.OneLine(d.Target))
-		key := [sha256.Size]byte(h.Sum(nil))
+		fmt.Fprint(h, m.undo(d.Target))
+		key := string(h.Sum(nil))
 		ordinals[key]++
 		fmt.Fprintf(h, "\x00%d", ordinals[key])
-		out[i] = hex.EncodeToString(h.Sum(nil)[:16])
+		out[i] = &place{key: key, fingerprint: hex.EncodeToString(h.Sum(nil)[:16])}
+		out[i].Place = diag.Place{File: d.File, Span: d.Span, Name: d.Target, Message: d.Message}
 	}
 	return out
 }
@@ -88,28 +117,21 @@ type passage struct {
 	line  int
 }
 
-func passageOf(c *corpus.Corpus, d *diag.Diagnostic) passage {
-	if doc := c.Document(d.File.Path); doc != nil {
-		if b := blockOf(doc, d); b != nil {
-			return passage{file: d.File, block: b}
+// passageOf returns the passage around a span. A list marker belongs to the block of its item.
+func passageOf(c *corpus.Corpus, file *source.File, span source.Span) passage {
+	if doc := c.Document(file.Path); doc != nil {
+		for _, offset := range []int{span.Start, span.End, span.End + 1} {
+			if b := doc.BlockAt(offset); b != nil {
+				return passage{file: file, block: b}
+			}
 		}
 	}
-	return passage{file: d.File, line: d.File.Line(d.Span.Start)}
+	return passage{file: file, line: file.Line(span.Start)}
 }
 
 func (p passage) text() string {
 	if p.block != nil {
-		return plaintext.OneLine(p.block.Prose.Text)
+		return p.block.Prose.Text
 	}
-	return plaintext.OneLine(p.file.Slice(p.file.LineSpan(p.line)))
-}
-
-// blockOf returns a finding's block, or nil. A finding at a list marker gets the item's block.
-func blockOf(doc *corpus.Document, d *diag.Diagnostic) *parse.Block {
-	for _, offset := range []int{d.Span.Start, d.Span.End, d.Span.End + 1} {
-		if b := doc.BlockAt(offset); b != nil {
-			return b
-		}
-	}
-	return nil
+	return p.file.Slice(p.file.LineSpan(p.line))
 }

@@ -35,11 +35,11 @@ func (out Result) Grouped() Result {
 	return joined
 }
 
-// CountMistakes returns how many findings a report would show for these: one per group, and no follow-ups. It is the
+// Mistakes returns what a report would show for some findings: one per group, and no follow-ups. It is the
 // unit in which all commands count a baseline, although the file has an entry for each place.
-func CountMistakes(c *corpus.Corpus, findings []*diag.Diagnostic) int {
+func Mistakes(c *corpus.Corpus, findings []*diag.Diagnostic) []*diag.Diagnostic {
 	shown := withhold(c, findings, nil)
-	return len(Result{Diagnostics: shown, Fingerprints: make([]string, len(shown))}.Grouped().Diagnostics)
+	return Result{Diagnostics: shown, Fingerprints: make([]string, len(shown))}.Grouped().Diagnostics
 }
 
 // primaryFinding returns the finding at which a group is shown: the first in the file with the

@@ -21,8 +21,9 @@ type Options struct {
 	Baseline *Baseline
 	// Base, if set, is the revision before a change.
 	Base *Base
-	// Known, if set, returns the findings to hide because they existed before a change.
-	Known func(*corpus.Corpus, []*diag.Diagnostic) map[*diag.Diagnostic]bool
+	// Known has the severities of the places in the base, by fingerprint. A finding is left out if it has no other
+	// places, and isn't more severe.
+	Known map[string]diag.Severity
 	// InScope, if set, reports whether the caller will show a finding. The others withhold nothing.
 	InScope func(*diag.Diagnostic) bool
 	// Shown, if set, reports whether the caller will print a finding, instead of only counting it.
@@ -52,15 +53,21 @@ func Run(ctx context.Context, c *corpus.Corpus, rules []*Rule, o Options) (Resul
 	unusedComments := xslices.Filter(r.runStage(StageSuppressions), r.reports)
 	found = append(found, postponeFixes(unusedComments, found)...)
 	r.finish(found) // do this first, because only errors withhold findings
-	if o.Baseline != nil {
-		out.Baselined = o.Baseline.accept(c, slices.DeleteFunc(slices.Clone(found), meansUnchecked))
+	r.findAges(found)
+	out.Baselined = map[*diag.Diagnostic]bool{}
+	for _, d := range found {
+		if r.ages[d] == ageAccepted {
+			out.Baselined[d] = true
+		}
 	}
-	hidden := r.hidden(found, out.Baselined)
+	hidden := r.hidden(found)
 	if !o.IncludeFollowUps {
 		found = withhold(c, found, hidden)
 	}
-	found = append(found, r.runStage(StageBaseline)...)
-	out.Diagnostics = xslices.Filter(found, r.reports)
+	stale := r.runStage(StageBaseline)
+	r.finish(stale)
+	r.findAges(stale)
+	out.Diagnostics = xslices.Filter(append(found, stale...), r.reports)
 	r.finish(out.Diagnostics)
 	if o.Base != nil {
 		out.Diagnostics = append(out.Diagnostics, r.compareWithBase(out)...)
@@ -68,7 +75,8 @@ func Run(ctx context.Context, c *corpus.Corpus, rules []*Rule, o Options) (Resul
 	}
 	r.complete(out.Diagnostics, hidden)
 	out.Fingerprints = Fingerprints(c, out.Diagnostics)
-	return out, nil
+	r.helpWithMoves(out.Diagnostics)
+	return out.Filter(func(i int) bool { return r.ages[out.Diagnostics[i]] != ageKnown }), nil
 }
 
 // A runner is the state of one check.
@@ -80,6 +88,8 @@ type runner struct {
 	reported     map[string]bool              // the names of the chosen and enabled rules
 	inDocuments  map[*Rule][]*diag.Diagnostic // the findings of the Document functions
 	used         map[*parse.Ignore]bool
+	ages         map[*diag.Diagnostic]age
+	unchanged    map[*corpus.Document]map[int]bool // [unchangedLines]
 	problems     func() []*diag.Diagnostic
 	shared       sync.Map // see [Shared]
 }
@@ -93,6 +103,12 @@ func newRunner(c *corpus.Corpus, rules []*Rule, o Options) *runner {
 		reported:    map[string]bool{},
 		inDocuments: map[*Rule][]*diag.Diagnostic{},
 		used:        map[*parse.Ignore]bool{},
+		ages:        map[*diag.Diagnostic]age{},
+		unchanged:   map[*corpus.Document]map[int]bool{},
+	}
+	if b := r.Baseline; b != nil {
+		b.used = map[string]Mistake{}
+		b.moved = map[string]BaselineEntry{}
 	}
 	if r.Chosen == nil {
 		r.Chosen = rules
@@ -239,15 +255,11 @@ func (r *runner) finish(found []*diag.Diagnostic) {
 	diag.Sort(found)
 }
 
-// hidden returns the findings that the user won't see. They must not withhold others.
-func (r *runner) hidden(found []*diag.Diagnostic, baselined map[*diag.Diagnostic]bool) map[*diag.Diagnostic]bool {
-	var known map[*diag.Diagnostic]bool
-	if r.Known != nil {
-		known = r.Known(r.corpus, found)
-	}
+// hidden returns the findings that are old, or that the user won't see. They must not withhold others.
+func (r *runner) hidden(found []*diag.Diagnostic) map[*diag.Diagnostic]bool {
 	hidden := map[*diag.Diagnostic]bool{}
 	for _, d := range found {
-		hidden[d] = baselined[d] || known[d] || !r.reports(d) || (r.InScope != nil && !r.InScope(d))
+		hidden[d] = r.ages[d] != ageNew || !r.reports(d) || (r.InScope != nil && !r.InScope(d))
 	}
 	return hidden
 }

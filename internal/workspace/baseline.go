@@ -33,7 +33,11 @@ func (s *Snapshot) baseline() (*check.Baseline, error) {
 		return nil, fmt.Errorf("cannot read the baseline %s: %w; correct it, or name another file with --baseline",
 			check.BaselineFile, err)
 	}
-	return check.ReadBaseline(filepath.Base(cmp.Or(name, check.BaselineFile)), s.baselineFile.content)
+	b, err := check.ReadBaseline(filepath.Base(cmp.Or(name, check.BaselineFile)), s.baselineFile.content)
+	if err == nil {
+		b.IsInRoot = name == ""
+	}
+	return b, err
 }
 
 // A BaselineUpdate is a change of the baseline in use. If [Options.BaselineFile] is set, that is its
@@ -106,7 +110,7 @@ func (s *Snapshot) updateBaseline(ctx context.Context, b *check.Baseline) (*Base
 	}
 	b.File = source.NewFile(change.Path, change.New)
 	result, err := s.runRules(ctx, check.Options{Baseline: b, Shown: check.NoneShown})
-	return &BaselineUpdate{Change: change, Findings: check.CountMistakes(s.corpus, result.Accepted())}, err
+	return &BaselineUpdate{Change: change, Findings: len(check.Mistakes(s.corpus, result.Accepted()))}, err
 }
 
 func (s *Snapshot) baselineChange(b *check.Baseline) (source.Change, error) {

@@ -45,6 +45,31 @@ func (s *Snapshot) Check(ctx context.Context, o CheckOptions) (*report.Findings,
 	return c.findings(s, result), nil
 }
 
+// FindingsForPages returns what a check of each single file reports, without the findings in the baseline. So a
+// finding is neither grouped with one in another file, nor withheld by it.
+func (s *Snapshot) FindingsForPages(ctx context.Context) (found []*diag.Diagnostic, err error) {
+	c, err := s.newChecker(ctx, CheckOptions{})
+	if err != nil {
+		return nil, err
+	}
+	c.options.IncludeFollowUps = true
+	result, err := c.run(ctx, s)
+	byFile := map[string][]*diag.Diagnostic{}
+	for _, d := range result.Diagnostics {
+		if owner := s.corpus.Document(c.pathOf(d)); owner != nil && owner.Path != d.File.Path {
+			d.File = owner.File
+			d.Span = source.Span{}
+			found = append(found, d)
+		} else if !result.Baselined[d] {
+			byFile[d.File.Path] = append(byFile[d.File.Path], d)
+		}
+	}
+	for _, name := range s.corpus.Paths() {
+		found = append(found, check.Mistakes(s.corpus, byFile[name])...)
+	}
+	return found, err
+}
+
 // Errors returns the errors that matter to the caller and aren't in the baseline. An error that doesn't matter
 // can't withhold them.
 func (s *Snapshot) Errors(ctx context.Context, matters func(*diag.Diagnostic) bool) ([]*diag.Diagnostic, error) {
@@ -94,12 +119,12 @@ func (s *Snapshot) runRules(ctx context.Context, o check.Options) (check.Result,
 type checker struct {
 	options check.Options
 	paths   []string
-	// baselineEntries has the fingerprints of the entries for files within paths.
-	baselineEntries map[string]bool
+	// entryPaths has the path in each entry of the baseline, by fingerprint.
+	entryPaths map[string]string
 }
 
 func (s *Snapshot) newChecker(ctx context.Context, o CheckOptions) (c *checker, err error) {
-	c = &checker{paths: o.Paths, baselineEntries: map[string]bool{}}
+	c = &checker{paths: o.Paths, entryPaths: map[string]string{}}
 	c.options.Today = s.workspace.Today()
 	if !o.Unsafe { // otherwise, every suggestion is needed for its fix
 		c.options.Shown = o.Shown
@@ -114,9 +139,7 @@ func (s *Snapshot) newChecker(ctx context.Context, o CheckOptions) (c *checker, 
 			return nil, err
 		}
 		for _, e := range c.options.Baseline.Entries {
-			if c.within(e.Path) {
-				c.baselineEntries[e.Fingerprint] = true
-			}
+			c.entryPaths[e.Fingerprint] = e.Path
 		}
 	}
 	if o.Since == "" {
@@ -143,18 +166,14 @@ func (c *checker) run(ctx context.Context, s *Snapshot) (check.Result, error) {
 	if base := options.Base; base != nil {
 		base.OldPaths = changes.RenamedPaths(base.Corpus, s.corpus)
 	}
+	if options.Baseline != nil && !options.Baseline.File.Has(s.baselineFile.content) { // a fix has changed it
+		var err error
+		if options.Baseline, err = s.baseline(); err != nil {
+			return check.Result{}, err
+		}
+	}
 	result, err := check.Run(ctx, c.corpusOf(s), allRules(), options)
-	if err != nil {
-		return result, err
-	}
-	var old map[*diag.Diagnostic]bool
-	if c.options.Known != nil {
-		old = c.options.Known(s.corpus, result.Diagnostics)
-	}
-	return result.Filter(func(i int) bool {
-		d := result.Diagnostics[i]
-		return c.covers(s, d) && !old[d]
-	}), nil
+	return result.Filter(func(i int) bool { return c.covers(s, result.Diagnostics[i]) }), err
 }
 
 // corpusOf returns the corpus to check. In a change, existing documents keep their dates, and aren't planned.
@@ -177,14 +196,18 @@ func (c *checker) within(name string) bool {
 	return len(c.paths) == 0 || slices.ContainsFunc(c.paths, func(prefix string) bool { return isWithin(name, prefix) })
 }
 
-// covers reports whether a finding belongs to the selected paths. A stale baseline entry belongs to
-// the file that the entry names.
+// covers reports whether a finding belongs to the selected paths.
 func (c *checker) covers(s *Snapshot, d *diag.Diagnostic) bool {
 	if strings.HasPrefix(d.Rule, "change/") && s.corpus.Document(d.File.Path) == nil {
 		return true // settings and deleted files affect every path
 	}
-	if baseline := c.options.Baseline; baseline != nil && d.File == baseline.File {
-		return c.baselineEntries[d.Target]
+	return c.within(c.pathOf(d)) && !s.corpus.Checkout.Omits(d.File.Path)
+}
+
+// pathOf returns the file that a finding belongs to. For a stale baseline entry, that is the file that it names.
+func (c *checker) pathOf(d *diag.Diagnostic) string {
+	if d.Rule == "baseline/stale" {
+		return c.entryPaths[d.Target]
 	}
-	return c.within(d.File.Path) && !s.corpus.Checkout.Omits(d.File.Path)
+	return d.File.Path
 }

@@ -92,8 +92,8 @@ type Place struct {
 	File *source.File
 	Span source.Span
 	Name string
-	// Message describes only this mistake.
-	Message string
+	// Message describes only this mistake. Hint is set if that of the finding may not fit.
+	Message, Hint string
 }
 
 // A Fix is a set of edits that removes a diagnostic.
@@ -152,8 +152,20 @@ func (d *Diagnostic) With(related ...Related) *Diagnostic {
 
 // Covers adds to Places.
 func (d *Diagnostic) Covers(file *source.File, span source.Span, name, message string) *Diagnostic {
-	d.Places = append(d.Places, Place{file, span, name, message})
+	d.Places = append(d.Places, Place{File: file, Span: span, Name: name, Message: message})
 	return d
+}
+
+// MoveTo shows the finding at one of its places. It drops a fix that edits another part of that file.
+func (d *Diagnostic) MoveTo(p Place) {
+	if d.File != p.File || d.Position().Line != p.File.Line(p.Span.Start) {
+		isElsewhere := func(e Edit) bool { return e.File == p.File && !e.Span.Encloses(p.Span) }
+		d.NoFixIf(d.Fix != nil && slices.ContainsFunc(d.Fix.Edits, isElsewhere))
+		d.Hint = cmp.Or(p.Hint, d.Hint)
+	}
+	d.File = p.File
+	d.Span = p.Span
+	d.Message = p.Message
 }
 
 // About adds to Paths.

@@ -161,7 +161,7 @@ func Summary(f *Findings) string {
 	if n := len(f.documents()); n < len(f.Corpus.Documents) {
 		documents = fmt.Sprintf("%d of %s", n, documents)
 	}
-	if n := check.CountMistakes(f.Corpus, f.Accepted()); n > 0 {
+	if n := len(check.Mistakes(f.Corpus, f.Accepted())); n > 0 {
 		documents += fmt.Sprintf(" (%d more in the baseline)", n)
 	}
 	return cmp.Or(plaintext.List(parts, "and"), "no findings") + " in " + documents

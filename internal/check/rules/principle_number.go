@@ -26,7 +26,7 @@ func principleOutOfSequence(p *check.Pass, b *definitionSet) {
 			if repeated[def.Number] == nil && len(repeated) < maxDuplicates {
 				duplicate = b.duplicateNumber(c, def, first)
 				repeated[def.Number] = duplicate
-				p.Report(duplicate)
+				p.Report(duplicate.Covers(b.file, first.NumberSpan, "another "+def.ID, "there is another "+def.ID))
 			}
 			found := cmp.Or(repeated[def.Number], duplicate)
 			found.Covers(b.file, def.NumberSpan, "another "+def.ID, "there is another "+def.ID)

@@ -133,19 +133,16 @@ func baselineStale(p *check.Pass) {
 	if p.Baseline == nil {
 		return
 	}
+	help := "if you fixed it, run atelier baseline prune"
+	if p.Base == nil && p.Baseline.IsInRoot {
+		help += "; if you moved a file, run atelier check --since REV --fix, where REV is a commit before the move"
+	}
 	entries, spans := p.Baseline.Stale()
 	for i, e := range entries {
 		if !p.Ran(e.Rule) && p.Known(e.Rule) {
 			continue // the rule didn't run
 		}
-		message := fmt.Sprintf("the baseline has a %s finding that is no longer in %s: %s",
-			e.Rule, e.Path, e.Message)
-		p.Report(&diag.Diagnostic{
-			File:    p.Baseline.File,
-			Span:    spans[i],
-			Target:  e.Fingerprint,
-			Message: message,
-			Hint:    "if you fixed it, run atelier baseline prune; to move a file with its entries, use atelier rename",
-		})
+		p.Report(diag.At(p.Baseline.File, spans[i], e.Fingerprint).Help("%s", help).
+			Say("the baseline has a %s finding that is no longer in %s: %s", e.Rule, e.Path, e.Message))
 	}
 }

@@ -22,8 +22,8 @@ import (
 type revision struct {
 	corpus   *corpus.Corpus
 	baseline *check.Baseline // may be nil
-	// sharedEntries has the fingerprints that both baselines have.
-	sharedEntries map[string]bool
+	// otherEntries has the fingerprints in the baseline of the other revision.
+	otherEntries map[string]bool
 	// current is the corpus after the change. Findings are always placed in it.
 	current *corpus.Corpus
 	// oldPaths maps the paths of renamed documents to those in the base.
@@ -44,8 +44,8 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 	after := p.Corpus
 	base = &revision{corpus: before, baseline: p.Base.Baseline, current: after}
 	current = &revision{corpus: after, baseline: p.Baseline, current: after}
-	base.sharedEntries = sharedEntries(base.baseline, current.baseline)
-	current.sharedEntries = base.sharedEntries
+	base.otherEntries = current.baseline.Fingerprints()
+	current.otherEntries = base.baseline.Fingerprints()
 	current.oldPaths = RenamedPaths(before, after)
 	current.hasMoves = len(current.oldPaths) > 0
 	base.hasMoves = current.hasMoves
@@ -68,22 +68,6 @@ func revisionsOf(p *check.Pass) (base, current *revision) {
 		}
 	}
 	return base, current
-}
-
-// sharedEntries returns the fingerprints that two baselines, which may be nil, have in common.
-func sharedEntries(before, after *check.Baseline) map[string]bool {
-	if before == nil || after == nil {
-		return nil
-	}
-	isOld := map[string]bool{}
-	for _, e := range before.Entries {
-		isOld[e.Fingerprint] = true
-	}
-	shared := map[string]bool{}
-	for _, e := range after.Entries {
-		shared[e.Fingerprint] = isOld[e.Fingerprint]
-	}
-	return shared
 }
 
 // describeChecks returns what atelier checks in a revision.
@@ -167,7 +151,7 @@ func (r *revision) baselineEntries() *watchedList {
 	list.place = rules.AtFile(r.current, r.baseline.File.Path)
 	for _, e := range r.baseline.Entries {
 		key := e.Fingerprint
-		if m, isUsed := r.baseline.MistakeOf(e); isUsed && !r.sharedEntries[key] {
+		if m, isUsed := r.baseline.MistakeOf(e); isUsed && !r.otherEntries[key] {
 			m.Path = cmp.Or(r.oldPaths[m.Path], m.Path)
 			m.Name = cmp.Or(r.oldPaths[m.Name], m.Name)
 			if r.hasMoves && m.Rule != "link/back-link" { // the name may have a relative path, which a move changes
@@ -316,7 +300,11 @@ func (r *revision) scope(name string, domain *corpus.Domain) *watchedList {
 		return list
 	}
 	for _, glob := range slices.Compact(slices.Sorted(slices.Values(globs))) {
-		list.add(glob, subject+rules.InQuotes(glob), nil)
+		text := rules.InQuotes(glob)
+		if len(r.corpus.ConfiguredPaths(domain))+len(domain.First.DeclaredPaths()) == 0 { // nobody wrote the glob
+			text = "some files of its language, because it gets its first “paths”"
+		}
+		list.add(glob, subject+text, nil)
 	}
 	return list
 }

@@ -151,33 +151,21 @@ func abandonedDomains(before, after *corpus.Corpus) []check.Input {
 // mark its findings as known, also in renamed files. Outdated generated blocks, and findings that
 // have become more severe, are new.
 func Since(ctx context.Context, base *check.Base, all []*check.Rule, o check.Options) (check.Options, error) {
-	known := map[string]diag.Severity{}
 	options := check.Options{Chosen: o.Chosen, Today: o.Today, IncludeFollowUps: true, Shown: check.NoneShown}
 	options.Baseline = base.Baseline // so that it knows what its entries accept
 	before, err := check.Run(ctx, base.Corpus, all, options)
 	if err != nil {
 		return o, err
 	}
-	for i, fingerprints := range check.PlaceFingerprints(base.Corpus, before.Diagnostics, nil) {
-		for _, fingerprint := range fingerprints {
-			known[fingerprint] = before.Diagnostics[i].Severity
-		}
-	}
-	// After the merge, only the baseline accepts these findings. It doesn't follow a file that moves.
-	if base.Baseline != nil {
-		for _, e := range base.Baseline.Entries {
-			delete(known, e.Fingerprint)
-		}
-	}
 	o.Base = base
-	o.Known = func(c *corpus.Corpus, found []*diag.Diagnostic) map[*diag.Diagnostic]bool {
-		old := map[*diag.Diagnostic]bool{}
-		for i, fingerprints := range check.PlaceFingerprints(c, found, RenamedPaths(base.Corpus, c)) {
-			d := found[i]
-			isOld := func(fingerprint string) bool { return known[fingerprint] >= d.Severity }
-			old[d] = d.Rule != "generated/stale" && !check.HasNewPlace(d, fingerprints, isOld)
+	o.Known = map[string]diag.Severity{}
+	accepted := base.Baseline.Fingerprints() // after the merge, only the baseline accepts these
+	for i, entries := range check.BaselineEntries(base.Corpus, before.Diagnostics) {
+		for _, e := range entries {
+			if !accepted[e.Fingerprint] && e.Rule != "generated/stale" {
+				o.Known[e.Fingerprint] = before.Diagnostics[i].Severity
+			}
 		}
-		return old
 	}
 	return o, nil
 }

@@ -77,7 +77,8 @@ func differences(before, after *watchedList) []*diag.Diagnostic {
 	}
 	isReplaced := len(out) == 1 && len(before.items) == 1 && len(after.items) == 1
 	if list.removed != "" && !after.includesAll && !isReplaced {
-		for _, item := range surplus(before.items, after.items) {
+		sameText := func(a, b watchedItem) bool { return a.text == b.text }
+		for _, item := range slices.CompactFunc(surplus(before.items, after.items), sameText) {
 			report(list.removed, item, list.place)
 		}
 	}

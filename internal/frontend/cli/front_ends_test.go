@@ -2,6 +2,7 @@ package cli
 
 import (
 	"html"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -10,11 +11,14 @@ import (
 	"time"
 )
 
-// TestFrontEndsAgree compares the findings of check and serve, while the server keeps running.
+// TestFrontEndsAgree compares the findings of check, build, and serve, while the server keeps running.
 func TestFrontEndsAgree(t *testing.T) {
 	dir := t.TempDir()
 	const text = "# Guide\n\nSee [this](gone.md).\n\nSee [that](#nowhere).\n"
 	put(t, filepath.Join(dir, "guide.md"), text)
+	// These pages come first with the same mistake, which must not take it away from the guide.
+	put(t, filepath.Join(dir, "about.md"), "# About\n\nSee [this](gone.md).\n")
+	put(t, filepath.Join(dir, "MANIFEST.md"), "# Manifest\n\n| Path |\n|---|\n| gone.md |\n")
 	server := serveCorpus(t, dir)
 	concise := regexp.MustCompile(`(?m)^guide.md:(\d+):\d+: \w+\[(\S+)\] (.*)$`)
 	onPage := regexp.MustCompile(`<li><code>(\d+) (\S+)</code><span>(.*?)</span>`)
@@ -36,10 +40,15 @@ func TestFrontEndsAgree(t *testing.T) {
 		{"an emptied baseline", func() { server.save(".atelier-baseline.json", `{"schema": 1, "findings": []}`) }, 3},
 	} {
 		step.change()
-		_, printed := atelier(dir, "check --format concise")
+		_, printed := atelier(dir, "check guide.md --format concise")
 		want := extract(concise, printed)
 		if len(want) != step.findings {
 			t.Fatalf("%s: check prints %s", step.name, printed)
+		}
+		atelier(dir, "build --findings")
+		built, _ := os.ReadFile(filepath.Join(dir, "_site/guide.html"))
+		if got := extract(onPage, html.UnescapeString(string(built))); !slices.Equal(got, want) {
+			t.Errorf("%s: build has %q, want %q", step.name, got, want)
 		}
 		for deadline := time.Now().Add(20 * time.Second); ; time.Sleep(20 * time.Millisecond) {
 			_, page := server.get("guide.html")

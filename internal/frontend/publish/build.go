@@ -63,8 +63,11 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 	o.Progress.Begin("checking the corpus")
 	pending := make(chan history, 1)
 	go func() { pending <- readHistory(ctx, s.Workspace().Dir()) }()
-	shown := func(d *diag.Diagnostic) bool { return o.ShowFindings || (o.Strict && d.Severity == diag.Error) }
+	shown := func(d *diag.Diagnostic) bool { return o.Strict && d.Severity == diag.Error }
 	findings, err := s.Check(ctx, workspace.CheckOptions{Shown: shown})
+	if err == nil && o.ShowFindings {
+		options.Findings, err = s.FindingsForPages(ctx)
+	}
 	h := <-pending
 	if err != nil {
 		return result, err
@@ -72,9 +75,6 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 	h.addTo(&options)
 	result.HistoryErr = h.err
 	found, _ := findings.NotBaselined()
-	if o.ShowFindings {
-		options.Findings = found
-	}
 	if site.Broken(found) && o.Strict {
 		result.Findings = findings
 		return result, ErrCorpusHasErrors

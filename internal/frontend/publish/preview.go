@@ -83,11 +83,10 @@ func (p *Preview) Load(ctx context.Context) (preview.Site, error) {
 // Check adds the findings that aren't in the baseline to a result of [Preview.Load].
 func (p *Preview) Check(ctx context.Context, loaded preview.Site) (preview.Site, error) {
 	s := loaded.(*snapshotSite)
-	findings, err := s.snapshot.Check(ctx, workspace.CheckOptions{})
+	found, err := s.snapshot.FindingsForPages(ctx)
 	if err != nil {
 		return nil, err
 	}
-	found, _ := findings.NotBaselined()
 	p.refreshHistory(ctx)
 	runtime.GC() // free the previous snapshot now, while nobody waits for a page
 	return &snapshotSite{s.WithFindings(found), s.snapshot}, nil
