@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -55,7 +56,7 @@ func TestFindingsEqualCheck(t *testing.T) {
 		for _, edit := range [][3]string{
 			{queues, "More text.", "👩‍💻 中文 P2 and 𠀀 [this](gone.md)."},
 			{jobs, "P1. Jobs are Idempotent", "P1. Jobs Run Once"},
-			{"domains/jobs/unsaved.md", "", "# New\n"},
+			{"domains/jobs/unsaved.md", "", "# New\n\nThe same [mistake](/" + path.Dir(queues) + "/gone.md) shows in both files.\n"},
 			{net, "## 2.", "<!-- \n## 2."},
 		} {
 			before := e.findings()
