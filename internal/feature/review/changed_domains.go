@@ -100,6 +100,19 @@ func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
 	return languages
 }
 
+// otherLanguages returns the languages that none of the changed files is written in.
+func (c *Change) otherLanguages(in *corpus.Corpus) map[*corpus.Language]bool {
+	others := map[*corpus.Language]bool{}
+	for _, l := range in.Languages() {
+		if l.Domain != nil {
+			others[l] = len(c.filesIn(in.Scope(l.Domain))) == 0
+		} else {
+			others[l] = len(c.filesIn(l.Guides[0].CodePaths())) == 0
+		}
+	}
+	return others
+}
+
 // reason returns a line that says why a change has the domain, or "" without a change. code formats a path.
 func (d *Domain) reason(code func(string) string) string {
 	switch {

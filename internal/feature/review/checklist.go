@@ -200,6 +200,11 @@ func (chosen selection) includes(c *corpus.Corpus, v *Violation) bool {
 
 func (s *RuleSet) checklist(chosen selection) *Checklist {
 	violations := xslices.Filter(s.Violations, func(v *Violation) bool { return chosen.includes(s.Corpus, v) })
+	if chosen.change != nil {
+		others := chosen.change.otherLanguages(s.Corpus)
+		applies := func(row *Row) bool { return !others[s.Corpus.LanguageOf(row.Document)] }
+		violations = xslices.Filter(violations, func(v *Violation) bool { return slices.ContainsFunc(v.Rows, applies) })
+	}
 	domains := s.chooseDomains(chosen, violations)
 	isNarrowed := len(chosen.domains)+len(chosen.principles)+len(chosen.documents) > 0
 	list := &Checklist{Change: chosen.change}
