@@ -12,6 +12,7 @@ site:
     - Guides:
         - check.md
         - ci.md
+        - protection.md
         - editors.md
         - traces.md
         - rename.md

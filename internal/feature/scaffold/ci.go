@@ -24,7 +24,7 @@ const (
 	// protectedPatterns cover all workflows, because a second one can report the same status. Gitea matches a path
 	// as git prints it, so a path with an unusual character starts with a quotation mark.
 	protectedPatterns = `.gitea/**;.github/**;"**`
-	readAboutGaps     = "read what that doesn't protect, such as the cache, in atelier's docs/ci.md"
+	readAboutGaps     = "read what that doesn't protect, such as the cache, in atelier's docs/protection.md"
 )
 
 // These patterns match texts that mean the same in a shell, in YAML, and in a workflow.

@@ -42,8 +42,8 @@ func TestSwapProtectsEachPackageOfTheProgram(t *testing.T) {
 
 func TestManualHasThePrintedPatterns(t *testing.T) {
 	forJob := printedPatterns(t, strings.Join(draftJob(t, "gitea", "").Next, "\n"))
-	if !strings.Contains(readProjectFile(t, "docs/ci.md"), "\n    "+forJob+"\n") {
-		t.Errorf("docs/ci.md lacks %s", forJob)
+	if !strings.Contains(readProjectFile(t, "docs/protection.md"), "\n    "+forJob+"\n") {
+		t.Errorf("docs/protection.md lacks %s", forJob)
 	}
 	forSwap := printedPatterns(t, readProjectFile(t, "tools/swap-corpus"))
 	lines := []string{forSwap}
@@ -52,10 +52,10 @@ func TestManualHasThePrintedPatterns(t *testing.T) {
 			lines = append(lines, "/"+strings.TrimSuffix(pattern, "**")+" @OWNER")
 		}
 	}
-	page := readProjectFile(t, "docs/existing-corpus.md")
+	page := readProjectFile(t, "docs/protection.md")
 	for _, line := range lines {
 		if !strings.Contains(page, "\n    "+line+"\n") {
-			t.Errorf("docs/existing-corpus.md lacks %s", line)
+			t.Errorf("docs/protection.md lacks %s", line)
 		}
 	}
 }

@@ -111,7 +111,9 @@ func TestJobCachesTheProgram(t *testing.T) {
 	}
 	for i, s := range job.Steps {
 		condition := ""
-		if first < i && i <= last {
+		if i == first { // a pull request can poison the cache, so a push and a merge queue must build
+			condition = "github.event_name == 'pull_request'"
+		} else if first < i && i <= last {
 			condition = "steps." + restore.ID + ".outputs.cache-hit != 'true'"
 		}
 		if s.If != condition {

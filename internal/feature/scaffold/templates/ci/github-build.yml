@@ -5,6 +5,7 @@
       # The program is outside the checkout, and is saved before any file of a pull request is there.
       - name: Restore atelier
         id: cache
+        if: github.event_name == 'pull_request' # a pull request can write to the cache, so other runs don't trust it
         uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
         with: # the path must be the same in each run, and runner.temp isn't
           path: ~/.cache/atelier-job/${{ env.ATELIER_COMMIT }}
@@ -25,6 +26,7 @@
         if: steps.cache.outputs.cache-hit != 'true'
         run: |
           cd "$RUNNER_TEMP/atelier"
+          rm -rf "$HOME/.cache/atelier-job/$ATELIER_COMMIT" # a runner may keep what an earlier job restored
           GOWORK=off CGO_ENABLED=0 go build -trimpath -o "$HOME/.cache/atelier-job/$ATELIER_COMMIT/" ./cmd/atelier
       - name: Save atelier
         if: steps.cache.outputs.cache-hit != 'true'
