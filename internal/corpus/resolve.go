@@ -2,6 +2,7 @@ package corpus
 
 import (
 	"cmp"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -39,6 +40,9 @@ func (c *Corpus) nameDomains() {
 				learn(m.Path)
 			}
 		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.planned)) {
+		learn(name)
 	}
 	if c.Manifest != nil {
 		for _, row := range c.Manifest.Rows {
