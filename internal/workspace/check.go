@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
@@ -48,7 +49,9 @@ func (s *Snapshot) Check(ctx context.Context, o CheckOptions) (*report.Findings,
 // FindingsForPages returns what a check of each single file reports, without the findings in the baseline. So a
 // finding is neither grouped with one in another file, nor withheld by it.
 func (s *Snapshot) FindingsForPages(ctx context.Context) (found []*diag.Diagnostic, err error) {
-	c, err := s.newChecker(ctx, CheckOptions{})
+	isHidden := func(r diag.Related) bool { return config.Hidden(r.File.Path) } // "did you mean" would quote it
+	maySuggest := func(d *diag.Diagnostic) bool { return !slices.ContainsFunc(d.Related, isHidden) }
+	c, err := s.newChecker(ctx, CheckOptions{Shown: maySuggest})
 	if err != nil {
 		return nil, err
 	}
