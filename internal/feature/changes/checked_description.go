@@ -256,13 +256,15 @@ func (r *revision) backdatedDocuments(before *corpus.Corpus) *watchedList {
 			continue
 		}
 		date := r.corpus.DateOf(d.Path)
+		domainDate := r.corpus.DateOf(d.Domain.First.Path)
 		subject := "document " + rules.InQuotes(d.Path)
 		if d == d.Domain.First && r.domains[r.corpus.DomainKey(d.Domain)] == nil {
 			subject = "domain " + rules.InQuotes(d.Domain.Name)
-		} else if !date.Since.Before(r.corpus.DateOf(d.Domain.First.Path).Since) {
+		} else if !date.Since.Before(domainDate.Since) {
 			continue
 		}
-		if date.File != nil && date.Source != corpus.Assumed && before.IsFinished(date) {
+		isFinished := before.IsFinished(date) || before.IsFinished(domainDate) // an older phase may be open again
+		if date.File != nil && date.Source != corpus.Assumed && isFinished {
 			list.add(d.Path, subject+" to "+cmp.Or(idOf(date.Phase), date.Text), diag.At(date.File, date.Span, ""))
 		}
 	}
