@@ -23,7 +23,8 @@ func unreadTraces(p *check.Pass) {
 		found := diag.At(d.File, t.Head, "").About(d.Path).MayWeaken().
 			Say("atelier can't read the traces in this table").
 			Help("write one row per principle in this form, below a heading that names its domain; " +
-				"or keep the table unverified with “<!-- atelier:ignore format/unread-text: REASON -->”")
+				"or keep the table unverified with “<!-- atelier:ignore format/unread-text: REASON -->” above it, " +
+				"or above the title for all tables")
 		found.Snippet = []string{"| P-rule | Core | Why |", "| --- | --- | --- |", "| P1 Title | C1, C5 | The reason |"}
 		if len(t.Unread) < len(t.Rows) {
 			found.Span = t.Unread[0].Text

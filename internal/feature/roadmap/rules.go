@@ -141,7 +141,7 @@ func missingDeliverables(p *check.Pass, d *corpus.Document) {
 			found := diag.At(d.File, missing.Span, missing.Path).About(missing.Path)
 			found.Group = phase.ID
 			p.Report(found.Say("%s is complete, but “%s” doesn't exist", phase.ID, missing.Path).
-				Help("create the file, correct the path, or change the status of the phase"))
+				Help("create the file, correct or remove the path, or change the status of the phase"))
 		}
 	}
 }
