@@ -60,7 +60,6 @@ type Corpus struct {
 	otherCores []*Document          // see [Corpus.OtherCores]
 	inverse    func() *reverseIndex // of Documents
 	languages  func() languageIndex // [Corpus.findLanguages]
-	keptDates  map[string]Date      // see [Corpus.WithDates]
 	nameIndex
 	fileIndex
 }
@@ -100,6 +99,7 @@ type fileIndex struct {
 	hiddenRoadmaps          func() []string     // [filetree.Tree.HiddenRoadmaps]
 	hiddenRoadmapWithPhases func() string       // [Corpus.findHiddenRoadmapWithPhases]
 	repository              func() fileList     // [Corpus.listRepository]
+	dates                   *sync.Map           // [Corpus.DateOf], by path
 	skippedAnchors          *sync.Map           // [Corpus.anchorsOfSkipped]
 }
 

@@ -2,6 +2,7 @@ package corpus
 
 import (
 	"slices"
+	"sync"
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/source"
@@ -59,9 +60,16 @@ func (d Date) withPhaseOf(other Date) Date {
 // DateOf returns the date of a written or planned document. No other function decides a date. The section
 // "Direction" of docs/format.md has the rule.
 func (c *Corpus) DateOf(name string) Date {
-	if date, isKept := c.keptDates[name]; isKept {
-		return date
+	date, isKnown := c.dates.Load(name)
+	if !isKnown {
+		date = c.findDate(name)
+		c.dates.Store(name, date)
 	}
+	return date.(Date)
+}
+
+// findDate is [Corpus.DateOf] without its cache.
+func (c *Corpus) findDate(name string) Date {
 	if record := c.Manifest.RecordOf(name); record.Dated() {
 		return c.Manifest.dateIn(record, Recorded)
 	}
@@ -111,7 +119,10 @@ func (m *Manifest) dateIn(row *ManifestRow, from DateSource) Date {
 // of an earlier call.
 func (c *Corpus) WithDates(dates map[string]Date) *Corpus {
 	out := *c
-	out.keptDates = dates
+	out.dates = new(sync.Map)
+	for name, date := range dates {
+		out.dates.Store(name, date)
+	}
 	return &out
 }
 

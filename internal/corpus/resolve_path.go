@@ -134,9 +134,7 @@ func (r *resolver) findOnDisk(ref *Reference, name string) bool {
 }
 
 // plannedDomain reports whether the principles of a domain in a folder are planned.
-func (c *Corpus) plannedDomain(dir string) bool {
-	return dir != "." && c.Plans(config.PrinciplesOf(dir))
-}
+func (c *Corpus) plannedDomain(dir string) bool { return c.Plans(dir + "/" + config.PrinciplesFile) }
 
 // folderTarget resolves a folder other than a domain to its index document, if it has one.
 func (r *resolver) folderTarget(ref *Reference, dir string) {
