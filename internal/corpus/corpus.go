@@ -165,6 +165,18 @@ func (p *Principle) Reasons() string {
 	return strings.Join(reasons, "; ")
 }
 
+// ReasonCell returns the Markdown of the reason in a principle's trace row, or else of those in its sentence. Links,
+// footnotes, and HTML are reduced to their text, because they may not work in another file.
+func (p *Principle) ReasonCell() string {
+	if row := p.Trace; row != nil && row.Why != "" {
+		if written := row.Document.File.Slice(row.WhyCell.Span); !strings.ContainsAny(written, "[<{") {
+			return written
+		}
+		return parse.Escape(row.Why)
+	}
+	return parse.Escape(p.Reasons())
+}
+
 // ID returns the id of the principle within its domain, such as "P4".
 func (p *Principle) ID() string { return p.Definition.ID }
 

@@ -42,6 +42,36 @@ func (t *Trace) Principle() *Principle {
 	return nil
 }
 
+// CellsFor returns the cells that name another principle of the same domain, in the form of this row. The keys are
+// columns, and the values are Markdown. In the matrix, the cells name the domain as this row does.
+func (t *Trace) CellsFor(id, title string) map[int]string {
+	d := t.Document
+	cells := map[int]string{}
+	label := id
+	if t.TitleCell != nil {
+		cells[t.TitleCell.Column] = parse.Escape(title)
+	} else if title != "" {
+		label += " " + parse.Escape(title)
+	}
+	if d.Domain == nil {
+		domain := t.Principle().Domain
+		hasDomain := d.DomainAt(t.Span.Start) == domain
+		for i, cell := range t.Row.Cells {
+			if cell != t.WhyCell && cell != t.TitleCell && d.corpus.DomainCalled(cell.Prose.Text) == domain {
+				cells[i] = d.File.Slice(cell.Span)
+				hasDomain = true
+			}
+		}
+		if ref := d.Reference(t.Mention); ref.DomainName() != "" {
+			label = d.File.Slice(ref.CitationSpans().Domain) + " " + label
+		} else if !hasDomain {
+			label = domain.Short + " " + label
+		}
+	}
+	cells[t.Mention.Block.Column] = label
+	return cells
+}
+
 // A TraceTable is the table that traces principles to core principles. If a
 // document has several, Table is the first one, and Rows has the rows of all.
 type TraceTable struct {

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"atelier/internal/corpus"
-	"atelier/internal/feature/matrix"
 	"atelier/internal/feature/review"
 	"atelier/site/nav"
 	"atelier/site/routes"
@@ -46,7 +45,7 @@ type Catalog struct {
 	// Checklist returns the review checklist of all domains. It has all exceptions, also expired ones.
 	Checklist func() *review.Checklist
 	// Columns returns the core principles. Without a core document, these are the ones that the text names.
-	Columns    func() []matrix.Column
+	Columns    func() []corpus.CoreName
 	violations func() *violationIndex
 	identified map[*corpus.Document]func() *addedIDs
 }
@@ -63,7 +62,7 @@ func New(c *corpus.Corpus, o Options) *Catalog {
 	s.Navigation = sync.OnceValue(func() *nav.Tree { return nav.Build(c, s.Routes) })
 	s.Checklist = sync.OnceValue(func() *review.Checklist { return publicChecklist(c) })
 	s.violations = sync.OnceValue(func() *violationIndex { return newViolationIndex(s.Checklist()) })
-	s.Columns = sync.OnceValue(func() []matrix.Column { return matrix.Columns(c) })
+	s.Columns = sync.OnceValue(c.CoreNames)
 	for _, d := range c.WithUnlisted() {
 		s.identified[d] = sync.OnceValue(func() *addedIDs { return s.newIdentified(d) })
 	}

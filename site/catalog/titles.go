@@ -7,7 +7,6 @@ import (
 
 	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus"
-	"atelier/internal/feature/matrix"
 	"atelier/internal/parse"
 )
 
@@ -123,13 +122,13 @@ func (s *Catalog) CoreName(number int) string {
 }
 
 // Column returns the core principle with a number, and whether the corpus has it.
-func (s *Catalog) Column(number int) (matrix.Column, bool) {
+func (s *Catalog) Column(number int) (corpus.CoreName, bool) {
 	for _, column := range s.Columns() {
 		if column.Number == number {
 			return column, true
 		}
 	}
-	return matrix.Column{Number: number}, false
+	return corpus.CoreName{Number: number}, false
 }
 
 // ownTitle returns the default title of the site.

@@ -5,7 +5,6 @@ package matrix
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -133,73 +132,6 @@ func collection(c *corpus.Corpus, language bool) []*corpus.Domain {
 	return xslices.Filter(c.Domains, func(d *corpus.Domain) bool { return d.IsLanguage() == language })
 }
 
-// A Column is a core principle. Its title may be "".
-type Column struct {
-	Number int
-	Title  string
-}
-
-// String returns the id with the title, such as "C1 Correctness".
-func (c Column) String() string {
-	return strings.TrimSpace(fmt.Sprintf("C%d %s", c.Number, c.Title))
-}
-
-// maxUntouched is the highest number that gets a column without a trace. Higher ones are names, as in "C99 Standard".
-const maxUntouched = 32
-
-// Columns returns the core principles of a corpus, sorted by number.
-//
-// Without a core document, they come from the overviews of the domains: each number in a trace, and each number that
-// the text names with a title. For example, "C3 (Simplicity) doesn't apply here" adds an empty column.
-func Columns(c *corpus.Corpus) []Column {
-	if len(c.Cores) > 0 {
-		return xslices.Map(c.Cores, func(core *corpus.Core) Column { return Column{core.Number, core.Title} })
-	}
-	titles := map[int]string{}
-	for _, d := range c.Domains {
-		for _, p := range d.Principles {
-			for _, n := range p.CoreNumbers() {
-				titles[n] = cmp.Or(titles[n], tracedTitle(p, n))
-			}
-		}
-	}
-	for _, d := range c.Domains {
-		for _, ref := range d.First.References {
-			m := ref.Mention
-			if ref.Kind != corpus.ToCore || m == nil || ref.Generated || m.Number > maxUntouched {
-				continue
-			}
-			if title := titleAfter(m); title != "" {
-				titles[m.Number] = cmp.Or(titles[m.Number], title)
-			}
-		}
-	}
-	return xslices.Map(slices.Sorted(maps.Keys(titles)), func(n int) Column { return Column{n, titles[n]} })
-}
-
-// tracedTitle returns the title with which a principle says that it derives from a core principle, or "".
-func tracedTitle(p *corpus.Principle, number int) string {
-	for _, m := range p.Section.DerivesFrom {
-		if m.Number == number {
-			return titleAfter(m)
-		}
-	}
-	return ""
-}
-
-// capitalizedWord matches " Simplicity" and " (Simplicity)".
-var capitalizedWord = regexp.MustCompile(`^ (?:[A-Z][a-z]+|\([A-Z][a-z]+\))`)
-
-// titleAfter returns the rest of a code span that starts with a mention, or else a capitalized word after it, or "".
-func titleAfter(m *parse.Mention) string {
-	prose := m.Block.Prose
-	code, inCode := prose.InCode(m.Start)
-	if inCode && code.Start == m.Start && strings.HasPrefix(prose.Text[m.End:code.End], " ") {
-		return strings.Trim(prose.Text[m.End:code.End], " .:")
-	}
-	return strings.Trim(capitalizedWord.FindString(m.After()), " ()")
-}
-
 // principles returns a trace table for each domain, in the form that authors write by hand.
 func principles(c *corpus.Corpus, path string) string {
 	var b strings.Builder
@@ -226,19 +158,7 @@ func PrincipleCell(p *corpus.Principle, path string) string {
 
 // TraceCells returns the two cells of a trace row after the principle, such as "C1, C2 | The reason".
 func TraceCells(p *corpus.Principle) string {
-	return strings.Join(corpus.CoreIDs(p.CoreNumbers()), ", ") + " | " + reason(p)
-}
-
-// reason returns the Markdown of the reason in a principle's trace row, or else of those in its sentence. Links,
-// footnotes, and HTML are reduced to their text, because they may not work in another file.
-func reason(p *corpus.Principle) string {
-	if row := p.Trace; row != nil && row.Why != "" {
-		if written := row.Document.File.Slice(row.WhyCell.Span); !strings.ContainsAny(written, "[<{") {
-			return written
-		}
-		return parse.Escape(row.Why)
-	}
-	return parse.Escape(p.Reasons())
+	return strings.Join(corpus.CoreIDs(p.CoreNumbers()), ", ") + " | " + p.ReasonCell()
 }
 
 // coverage returns a table with each domain's principles per core, and its unused cores. It counts nothing that can
@@ -249,7 +169,7 @@ func coverage(c *corpus.Corpus, label string, domains, guideLanguages []*corpus.
 		return "\n\nNo " + strings.ToLower(label) + " has principles of its own.\n\n"
 	}
 	var b strings.Builder
-	cols := Columns(c)
+	cols := c.CoreNames()
 	fmt.Fprintf(&b, "\n\n| %s | Principles |", label)
 	for _, col := range cols {
 		fmt.Fprintf(&b, " C%d |", col.Number)

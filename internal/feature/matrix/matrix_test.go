@@ -149,7 +149,7 @@ func TestLanguageWithOnlyGuides(t *testing.T) {
 // TestWithoutCore checks that the columns are those of the traces where no document
 // defines the cores, with the titles that citations give.
 func TestWithoutCore(t *testing.T) {
-	got := fmt.Sprint(Columns(load(t, map[string]string{"domains/alpha/first-principles.md": alpha})))
+	got := fmt.Sprint(load(t, map[string]string{"domains/alpha/first-principles.md": alpha}).CoreNames())
 	if got != "[C1 Correctness C2 Clarity]" {
 		t.Errorf("got %s", got)
 	}
@@ -157,7 +157,7 @@ func TestWithoutCore(t *testing.T) {
 
 func TestColumnForAnUntouchedCore(t *testing.T) {
 	text := alpha + "\n## Notes\n\nC4 (Locality) doesn't apply, and neither does `C6 Least Surprise`. We use C11.\n"
-	got := fmt.Sprint(Columns(load(t, map[string]string{"domains/alpha/first-principles.md": text})))
+	got := fmt.Sprint(load(t, map[string]string{"domains/alpha/first-principles.md": text}).CoreNames())
 	if got != "[C1 Correctness C2 Clarity C4 Locality C6 Least Surprise]" {
 		t.Errorf("got %s", got)
 	}

@@ -149,15 +149,6 @@ func escapePipes(b *parse.Block, text string) string {
 	return strings.ReplaceAll(text, "|", `\|`)
 }
 
-// rowText returns a line for a table of a file. cell returns the Markdown for a column.
-func rowText(file *source.File, t *parse.Table, cell func(column int) string) string {
-	text := file.Slice(between(file.LineSpan(file.Line(t.Head.Start)).Start, t.Head.Start)) + "|"
-	for i := range t.Header {
-		text += strings.TrimRight(" "+cell(i), " ") + " |"
-	}
-	return text
-}
-
 // tableEnd returns the end of a table's last line.
 func tableEnd(file *source.File, t *parse.Table) int {
 	if len(t.Rows) == 0 {

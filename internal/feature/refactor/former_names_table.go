@@ -156,7 +156,7 @@ func appendRows(manifest *corpus.Document, rows []corpus.FormerName) diag.Edit {
 			"now":    nameCell(row.Now),
 			"why":    parse.Escape(row.Why),
 		}
-		text.WriteString("\n" + rowText(layout, table, func(i int) string { return cells[table.Name(i)] }))
+		text.WriteString("\n" + table.NewRow(layout, func(i int) string { return cells[table.Name(i)] }))
 	}
 	return edit(manifest.File, between(end, end), text.String())
 }

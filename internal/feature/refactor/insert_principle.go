@@ -33,7 +33,7 @@ func NewPrinciple(domain, title, after string) Operation {
 		label := name.ID + " " + parse.Escape(title)
 		for _, t := range d.TablesOf("trace") {
 			if previous.Trace != nil && previous.Trace.Document == d && t.Span.Contains(previous.Trace.Span.Start) {
-				p.insertRow(t, traceRowOffset(d, t, previous), traceCells(previous.Trace, name.ID, title))
+				p.insertRow(t, traceRowOffset(d, t, previous), previous.Trace.CellsFor(name.ID, title))
 			}
 		}
 		p.insertMatrixRow(previous, name.ID, title)
@@ -148,45 +148,20 @@ func traceRowOffset(d *corpus.Document, t *corpus.Table, previous *corpus.Princi
 	return tableEnd(d.File, t.Table)
 }
 
-// traceCells returns the cells that name a principle in a row with the form of another one, by column.
-func traceCells(like *corpus.Trace, id, title string) map[int]string {
-	column := like.Mention.Block.Column
-	if like.TitleCell != nil {
-		return map[int]string{column: id, like.TitleCell.Column: parse.Escape(title)}
-	}
-	return map[int]string{column: id + " " + parse.Escape(title)}
-}
-
 // insertRow adds a row with some filled cells after the line that ends at an offset.
 func (p *Plan) insertRow(t *corpus.Table, offset int, cells map[int]string) {
 	file := t.Document.File
-	p.replace(file, between(offset, offset), "\n"+rowText(file, t.Table, func(i int) string { return cells[i] }))
+	p.replace(file, between(offset, offset), "\n"+t.NewRow(file, func(i int) string { return cells[i] }))
 }
 
-// insertMatrixRow adds a row after the first hand-written row of the previous principle in the matrix. It names the
-// domain as that row does.
+// insertMatrixRow adds a row after the first hand-written row of the previous principle in the matrix.
 func (p *Plan) insertMatrixRow(previous *corpus.Principle, id, title string) {
 	if len(previous.MatrixRows) == 0 {
 		return
 	}
 	row := previous.MatrixRows[0]
 	file := row.Document.File
-	ref := row.Document.Reference(row.Mention)
-	namesDomain := false
-	cells := traceCells(row, id, title)
-	label := cells[row.Mention.Block.Column]
-	for i, cell := range row.Row.Cells {
-		if cell != row.WhyCell && cell != row.TitleCell && p.corpus.DomainCalled(cell.Prose.Text) == previous.Domain {
-			cells[i] = file.Slice(cell.Span)
-			namesDomain = true
-		}
-	}
-	if name := ref.CitationSpans().Domain; ref.DomainName() != "" {
-		label = file.Slice(name) + " " + label
-	} else if !namesDomain && row.Document.DomainAt(row.Span.Start) != previous.Domain {
-		label = previous.Domain.Short + " " + label
-	}
-	cells[row.Mention.Block.Column] = label
-	text := rowText(file, row.Row.Table, func(i int) string { return cells[i] })
+	cells := row.CellsFor(id, title)
+	text := row.Row.Table.NewRow(file, func(i int) string { return cells[i] })
 	p.replace(file, between(row.Span.End, row.Span.End), "\n"+text)
 }
