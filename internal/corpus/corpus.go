@@ -143,6 +143,9 @@ type Principle struct {
 // IsDuplicate reports whether an earlier principle of the domain has the same number.
 func (p *Principle) IsDuplicate() bool { return p.Domain.Principle(p.Number) != p }
 
+// HasOwnRow reports whether the trace table of its domain has a row for the principle.
+func (p *Principle) HasOwnRow() bool { return p.Trace != nil && p.Trace.Document == p.Document }
+
 // Lead returns the part of the principle's text that summarizes it. See [parse.Document.Lead].
 func (p *Principle) Lead() parse.Lead { return p.Document.Lead(p.Statement) }
 
@@ -161,7 +164,11 @@ func (p *Principle) Reason(core int) string {
 
 // Reasons joins the [Principle.Reason] for each of its core principles.
 func (p *Principle) Reasons() string {
-	reasons := xslices.Filter(xslices.Map(p.CoreNumbers(), p.Reason), func(text string) bool { return text != "" })
+	numbers := p.CoreNumbers()
+	if len(numbers) == 0 { // its row is still empty
+		numbers = p.InProse
+	}
+	reasons := xslices.Filter(xslices.Map(numbers, p.Reason), func(text string) bool { return text != "" })
 	return strings.Join(reasons, "; ")
 }
 

@@ -3,6 +3,7 @@ package corpus
 import (
 	"cmp"
 	"path"
+	"regexp"
 	"slices"
 	"sort"
 	"strings"
@@ -42,6 +43,9 @@ func (t *Trace) Principle() *Principle {
 	return nil
 }
 
+// afterNumber matches the punctuation between a number and its title, as in "P1. Title" and "P1 — Title".
+var afterNumber = regexp.MustCompile(`^ ?[.:–—-] `)
+
 // CellsFor returns the cells that name another principle of the same domain, in the form of this row. The keys are
 // columns, and the values are Markdown. In the matrix, the cells name the domain as this row does.
 func (t *Trace) CellsFor(id, title string) map[int]string {
@@ -50,8 +54,8 @@ func (t *Trace) CellsFor(id, title string) map[int]string {
 	label := id
 	if t.TitleCell != nil {
 		cells[t.TitleCell.Column] = parse.Escape(title)
-	} else if title != "" {
-		label += " " + parse.Escape(title)
+	} else {
+		label += cmp.Or(afterNumber.FindString(t.Mention.After()), " ") + parse.Escape(title)
 	}
 	if d.Domain == nil {
 		domain := t.Principle().Domain

@@ -67,6 +67,19 @@ func (w *Workspace) Apply(ctx context.Context, changes []source.Change) (applied
 	return applied, nil
 }
 
+// ApplyAll is like [Workspace.Apply] for changes that delete no file. If a write fails, it undoes the earlier ones.
+func (w *Workspace) ApplyAll(ctx context.Context, changes []source.Change) error {
+	applied, err := w.Apply(ctx, changes)
+	if err == nil || len(applied) == 0 {
+		return err
+	}
+	undo := xslices.Map(applied, func(c source.Change) source.Change {
+		return source.Change{Path: c.Path, Old: c.New, New: c.Old, Delete: c.Old == nil, Unedited: true}
+	})
+	_, undoErr := w.Apply(context.WithoutCancel(ctx), undo)
+	return errors.Join(err, undoErr)
+}
+
 // DescribeRemovedText returns a message with the [generate.RemovedLines] of changes that aren't applied yet, or "".
 func (w *Workspace) DescribeRemovedText(ctx context.Context, changes []source.Change) string {
 	lines := generate.RemovedLines(ctx, changes, w.currentCorpus, w.committedCorpus)

@@ -56,6 +56,9 @@ type Diagnostic struct {
 	Target  string
 	Related []Related
 	Fix     *Fix
+	// MatrixEdits are set if "atelier matrix" cures the finding by changing a hand-written row. They aren't a Fix,
+	// because only that command prints the text that they replace.
+	MatrixEdits []Edit
 	// Group, if it is set, joins this finding to others of its rule: one mistake
 	// that shows at several places. Output has one finding per group.
 	Group string

@@ -46,6 +46,17 @@ func Unified(name, before, after string) string {
 	return b.String()
 }
 
+// ChangedLines returns the removed lines as "- text", and the added ones as "+ text", in the order of a diff.
+func ChangedLines(before, after string) []string {
+	var changed []string
+	for _, line := range diffLines(before, after) {
+		if line.op != ' ' {
+			changed = append(changed, string(line.op)+" "+strings.TrimRight(line.text, "\r\n"))
+		}
+	}
+	return changed
+}
+
 // A diffLine is a line with its mark and its number on both sides.
 type diffLine struct {
 	op       byte

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 
 	"atelier/internal/base/diag"
@@ -100,47 +98,4 @@ func missingCoverageRows(p *check.Pass) {
 			}
 		}
 	}
-}
-
-// wrongTicks compares the marks in the hand-written coverage tables with the traces.
-func wrongTicks(p *check.Pass) {
-	examples := map[*corpus.Domain]map[int]*corpus.Principle{} // a principle for each core principle
-	for _, t := range matrixTables.Get(p) {
-		for _, row := range t.Coverage {
-			if examples[row.Domain] == nil {
-				examples[row.Domain] = principlesByCore(row.Domain)
-			}
-			for _, mark := range row.Marks {
-				p.Report(wrongTick(t.Document, row.Domain, mark, examples[row.Domain][mark.Core]))
-			}
-		}
-	}
-}
-
-func principlesByCore(d *corpus.Domain) map[int]*corpus.Principle {
-	byCore := map[int]*corpus.Principle{}
-	for _, p := range slices.Backward(d.Principles) {
-		for _, core := range p.CoreNumbers() {
-			byCore[core] = p
-		}
-	}
-	return byCore
-}
-
-// wrongTick returns the finding for a mark, or nil. example derives from the mark's core principle, or is nil.
-func wrongTick(
-	d *corpus.Document, domain *corpus.Domain, mark corpus.Mark, example *corpus.Principle,
-) *diag.Diagnostic {
-	if mark.IsTick == (example != nil) {
-		return nil
-	}
-	found := diag.At(d.File, CellSpan(mark.Cell), fmt.Sprint(domain.Name, " C", mark.Core)).
-		About(domain.First.Path).
-		Help("correct the table or the traces")
-	found.Tier = diag.TierGenerated
-	if example == nil {
-		return found.Say("%s has a tick for C%d, but none of its principles derives from it", domain.Name, mark.Core)
-	}
-	return found.Say("%s has no tick for C%d, but %s derives from it", domain.Name, mark.Core, example.Name()).
-		With(atPrinciple(example))
 }

@@ -101,9 +101,10 @@ func matrixRowsWithoutCore(p *check.Pass, rows []*corpus.Trace) {
 	for _, row := range rows {
 		if len(row.Cores) == 0 {
 			name := row.Principle().Name()
-			p.Report(diag.At(row.Document.File, CellSpan(row.Mention.Block), name).
+			found := diag.At(row.Document.File, CellSpan(row.Mention.Block), name).
 				Say("the row of %s names no core principle", name).
-				Help("list the core principles with the most important one first, for example “C1, C5”"))
+				Help("list the core principles with the most important one first, for example “C1, C5”")
+			p.Report(rewriteRow(p, found, row))
 		}
 	}
 }
@@ -113,18 +114,38 @@ func matrixMissingRows(p *check.Pass, rows []*corpus.Trace) {
 	seen := map[*corpus.Domain]bool{}
 	for _, row := range rows {
 		domain := row.Principle().Domain
-		if seen[domain] {
+		if !seen[domain] {
+			seen[domain] = true
+			missingRowsOf(p, domain, row)
+		}
+	}
+}
+
+// missingRowsOf is [matrixMissingRows] for a domain, given its first row.
+func missingRowsOf(p *check.Pass, domain *corpus.Domain, first *corpus.Trace) {
+	byTitle := map[string]*corpus.Principle{}
+	for _, principle := range domain.Principles {
+		for _, row := range principle.MatrixRows {
+			byTitle[rowTitle(row)] = principle
+		}
+	}
+	neighbor := first
+	for _, principle := range domain.Principles {
+		if len(principle.MatrixRows) > 0 {
+			neighbor = principle.MatrixRows[0]
 			continue
 		}
-		seen[domain] = true
-		for _, principle := range domain.Principles {
-			if len(principle.MatrixRows) > 0 || principle.IsDuplicate() || mayBeTraced.Get(p)[principle] {
-				continue
-			}
-			p.Report(diag.At(row.Document.File, row.Row.Table.Header[0].Span, principle.Name()).
-				Say("%s %s has no row in this table", principle.Name(), InQuotes(principle.Title)).
-				Help("add a row for %s", principle.ID()).
-				With(atPrinciple(principle)))
+		if principle.IsDuplicate() || mayBeTraced.Get(p)[principle] {
+			continue
+		}
+		found := diag.At(first.Document.File, first.Row.Table.Header[0].Span, principle.Name()).
+			Say("%s %s has no row in this table", principle.Name(), InQuotes(principle.Title)).
+			Help("add a row for %s", principle.ID()).
+			With(atPrinciple(principle))
+		if other := byTitle[titleKey(principle.Title)]; other != nil {
+			p.Report(found.Help("the row of %s has this title, so correct the numbers in the table", other.ID()))
+		} else {
+			p.Report(insertRow(p, found, principle, neighbor))
 		}
 	}
 }
@@ -134,8 +155,11 @@ func traceMatrixMismatch(p *check.Pass, rows []*corpus.Trace) {
 	for _, row := range rows {
 		principle := row.Principle()
 		compared[principle]++
-		if len(row.Cores) > 0 && compared[principle] <= maxDuplicates {
-			p.Report(matrixMismatch(row, principle))
+		if len(row.Cores) == 0 || compared[principle] > maxDuplicates {
+			continue
+		}
+		if found := matrixMismatch(row, principle); found != nil {
+			p.Report(rewriteRow(p, found, row))
 		}
 	}
 }

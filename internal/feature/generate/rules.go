@@ -270,5 +270,5 @@ func missingDomains(c *corpus.Corpus, missing []*corpus.Domain) *diag.Diagnostic
 		found.Covers(found.File, found.Span, c.DomainKey(domain), "the matrix has no rows for "+c.DomainKey(domain))
 	}
 	return found.Say("the matrix has no rows for %s", plaintext.List(names, "and")).
-		Help("write the rows, or run atelier matrix to append them; your own rows stay as they are")
+		Help("write the rows, or run atelier matrix to append them")
 }

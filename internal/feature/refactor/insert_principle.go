@@ -139,8 +139,7 @@ func (p *Plan) insertHeading(d *corpus.Document, previous *corpus.Principle, id,
 
 // traceRowOffset keeps the order of a trace table, which follows either the headings or the numbers.
 func traceRowOffset(d *corpus.Document, t *corpus.Table, previous *corpus.Principle) int {
-	hasOwnRow := func(p *corpus.Principle) bool { return p.Trace != nil && p.Trace.Document == d }
-	traced := xslices.Filter(d.Domain.Principles, hasOwnRow)
+	traced := xslices.Filter(d.Domain.Principles, (*corpus.Principle).HasOwnRow)
 	byRow := func(a, b *corpus.Principle) int { return a.Trace.Span.Start - b.Trace.Span.Start }
 	if slices.IsSortedFunc(traced, byRow) {
 		return previous.Trace.Span.End

@@ -11,16 +11,19 @@ func newMatrix(a *app) *cobra.Command {
 	o := &generateOptions{app: a, generator: generate.Matrix, require: (*workspace.Snapshot).RequireCorpus}
 	c := &cobra.Command{
 		Use:   "matrix",
-		Short: "Update the generated tables in matrix/*.md",
-		Long: `Updates the principles matrix and the coverage tables. atelier changes only the
-text between the atelier:begin and atelier:end markers.
+		Short: "Update the tables in matrix/*.md",
+		Long: `Generates the principles matrix and the coverage tables, between the markers
+atelier:begin and atelier:end. It adds missing markers and files.
 
-Hand-written rows are never replaced. atelier appends a block with the other
-domains, or creates the file if it is missing.`,
+It also copies each domain's trace table into your hand-written rows, adds
+missing rows, and corrects ticks. It prints each row before it replaces it, also
+with --quiet. If it can't decide about a row, it says why, and writes nothing.
+
+Before the first run, decide each trace/matrix-mismatch of atelier check.`,
 		Example: `  atelier matrix
   atelier matrix --check     # for CI: fail if a table is outdated`,
 		Args:        cobra.NoArgs,
-		Annotations: map[string]string{exitOne: "--check found an outdated block, or the source of a block has errors"},
+		Annotations: map[string]string{exitOne: "--check found an outdated table, or the source of a table has errors"},
 		RunE:        runE(o.run),
 	}
 	o.define(c)

@@ -3,9 +3,13 @@ package cli
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
+	"atelier/internal/base/source"
+	"atelier/internal/base/textdiff"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/check/report"
@@ -28,17 +32,30 @@ func (o *generateOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	defer s.Workspace().Close()
-	if err := o.checkInputs(ctx, s); err != nil {
+	rows := workspace.RowUpdate{Snapshot: s}
+	if o.generator == generate.Matrix {
+		if rows, err = s.UpdateMatrixRows(ctx); err != nil {
+			return err
+		}
+	}
+	updated := rows.Snapshot
+	if err := o.checkInputs(ctx, updated); err != nil {
+		if updated != s {
+			err = cmp.Or(o.checkInputs(ctx, s), err) // prefer the line numbers on disk
+		}
 		return err
 	}
-	changes, err := o.generator.Changes(s.Corpus(), s.FS())
+	blocks, err := o.generator.Changes(updated.Corpus(), updated.FS())
 	if err != nil {
 		return err
 	}
+	changes := source.MergeChanges(slices.Concat(rows.Changes, blocks)...)
 	if o.generator.Totals != nil {
-		o.note("%s", o.generator.Totals(s.Corpus()))
+		o.note("%s", o.generator.Totals(updated.Corpus()))
 	}
-	if len(changes) == 0 {
+	if len(rows.WrongTicks) > 0 {
+		o.warn("These ticks stay as they are:\n%s", withHelp(rows.WrongTicks))
+	} else if len(changes) == 0 {
 		o.note("the %s is up to date", o.generator.Name)
 	}
 	prefix := s.Workspace().PrefixFrom("")
@@ -48,23 +65,51 @@ func (o *generateOptions) run(ctx context.Context, _ []string) error {
 	if o.dryRun {
 		return o.printDiff(prefix, changes...)
 	}
-	return o.applyListed(ctx, s, changes, "")
+	o.printRows(rows.Changes)
+	s.RecoverWrites()
+	if err := s.Workspace().ApplyAll(ctx, changes); err != nil {
+		return err
+	}
+	o.notes(xslices.Map(changes, func(c source.Change) string { return "wrote " + c.Path }))
+	return nil
 }
 
-// checkInputs fails if the source of the blocks has errors that aren't in the baseline.
+// printRows prints the changes to hand-written rows. --quiet hides them only if the file loses no row.
+func (o *generateOptions) printRows(changes []source.Change) {
+	for _, c := range changes {
+		lines := xslices.Map(textdiff.ChangedLines(string(c.Old), string(c.New)), plaintext.SafeLine)
+		if !o.quiet || slices.ContainsFunc(lines, func(line string) bool { return line[0] == '-' }) {
+			o.warn("Changing rows in %s; check that their text still fits:\n  %s",
+				c.Path, strings.Join(lines, "\n  "))
+		}
+	}
+}
+
+// checkInputs fails if the source of the blocks has errors that the command doesn't cure, and that aren't in the
+// baseline.
 func (o *generateOptions) checkInputs(ctx context.Context, s *workspace.Snapshot) error {
 	blocks := map[string]check.Blocks{}
 	for _, rule := range workspace.CheckRules() {
 		blocks[rule.Name] = rule.Blocks
 	}
-	isBlocking := func(d *diag.Diagnostic) bool { return o.generator.BlockedBy(s.Corpus(), d, blocks[d.Rule]) }
+	isBlocking := func(d *diag.Diagnostic) bool {
+		isCured := o.generator == generate.Matrix && len(d.MatrixEdits) > 0
+		return !isCured && o.generator.BlockedBy(s.Corpus(), d, blocks[d.Rule])
+	}
 	found, err := s.Errors(ctx, isBlocking)
 	if err != nil || len(found) == 0 {
 		return err
 	}
-	lines := xslices.Map(found, report.Concise)
 	return failWithFindings("the %s wasn't written, because its source has errors\n%s",
-		o.generator.Name, strings.Join(lines, "\n"))
+		o.generator.Name, withHelp(found))
+}
+
+// withHelp lists findings, each with its help below it.
+func withHelp(found []*diag.Diagnostic) string {
+	return strings.Join(xslices.Map(found, func(d *diag.Diagnostic) string {
+		help := xslices.Map(d.HelpLines(), plaintext.SafeLine)
+		return report.Concise(d) + "\n  help: " + strings.Join(help, "\n    ")
+	}), "\n")
 }
 
 // outdated returns the result of --check for a number of outdated files.

@@ -1,0 +1,144 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"atelier/internal/base/diag"
+	"atelier/internal/base/source"
+	"atelier/internal/base/xslices"
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/parse"
+)
+
+// This file completes the findings about hand-written rows of the matrix. Each one gets either the edits with which
+// "atelier matrix" copies the domain's trace, or a help that says why a person must do it.
+
+// ownCores returns the trace that a principle's document states, or nil if it states none, or contradicts itself.
+func ownCores(p *corpus.Principle) []int {
+	switch {
+	case undefinedCore(p.Document, p.Section.DerivesFrom):
+		return nil
+	case !p.HasOwnRow():
+		return p.InProse
+	case proseMismatch(p.Trace, p) != nil, undefinedCore(p.Document, p.Trace.Cores):
+		return nil
+	}
+	return p.Trace.Numbers
+}
+
+// rewriteRow completes the finding for a row whose core principles are wrong or missing.
+func rewriteRow(pass *check.Pass, found *diag.Diagnostic, row *corpus.Trace) *diag.Diagnostic {
+	p := row.Principle()
+	cores := ownCores(p)
+	isOutranked := p.HasOwnRow() || len(row.Cores) == 0 // a lone sentence may be the typo
+	if !isOutranked || len(cores) == 0 || sameSet(cores, row.Numbers) || row.CoreCell == nil || ragged(row.Row) {
+		return found
+	}
+	forms := matrixForms.Get(pass)
+	form, hasForm := forms.of(row)
+	lost := without(row.Numbers, cores)
+	hasOutdatedReason := forms.namesAny(row.Why, lost)
+	isStillNamed := func(m *parse.Mention) bool { return slices.Contains(lost, m.Number) }
+	switch title := rowTitle(row); {
+	case title != "" && title != titleKey(p.Title):
+		return found.NoFixIf(true).
+			Help("if this row is about %s, give it that title; otherwise, correct its number", InQuotes(p.Title))
+	case slices.ContainsFunc(p.Section.NamedCores, isStillNamed):
+		return found.Help("the text of %s still names a core principle that this row would lose; "+
+			"add it to the domain's trace, or write %s in this cell by hand", p.ID(), coreList(cores))
+	case !hasForm:
+		return found.Help("this cell has other text; if the domain is right, write %s in it by hand", coreList(cores))
+	case hasOutdatedReason && p.ReasonCell() == "":
+		return found.Help("the reason names a core principle that this row would lose; " +
+			"write a new reason, here or in the domain's trace table")
+	}
+	found.MatrixEdits = []diag.Edit{setCell(found.File, row.CoreCell, forms.write(form, cores))}
+	lacksReason := row.WhyCell != nil && row.WhyCell.Span.Len() == 0 && p.ReasonCell() != ""
+	if hasOutdatedReason || lacksReason {
+		found.MatrixEdits = append(found.MatrixEdits, setCell(found.File, row.WhyCell, p.ReasonCell()))
+	}
+	return found.Help("if the domain is right, run atelier matrix; otherwise, correct the domain")
+}
+
+// insertRow completes the finding for a missing row. The new row goes next to a row of the same domain.
+func insertRow(pass *check.Pass, found *diag.Diagnostic, p *corpus.Principle, neighbor *corpus.Trace) *diag.Diagnostic {
+	cores := ownCores(p)
+	if len(cores) == 0 || neighbor.CoreCell == nil {
+		return found
+	}
+	table := neighbor.Row.Table
+	forms := matrixForms.Get(pass)
+	cells := neighbor.CellsFor(p.ID(), p.Title)
+	cells[neighbor.CoreCell.Column] = forms.write(forms.byTable[table], cores)
+	if neighbor.WhyCell != nil {
+		cells[neighbor.WhyCell.Column] = p.ReasonCell()
+	}
+	if len(cells) < len(table.Header) {
+		return found.Help("add a row for %s by hand, because atelier can't fill each column of this table", p.ID())
+	}
+	for column, width := range alignedWidths(found.File, neighbor.Row) {
+		cells[column] = fmt.Sprintf("%-*s", max(0, width-2), cells[column]) // NewRow adds two spaces
+	}
+	text := table.NewRow(found.File, func(column int) string { return cells[column] })
+	edit := insertion(found.File, neighbor.Span.End, "\n"+text)
+	if p.NumberSpan.Start < neighbor.Principle().NumberSpan.Start {
+		edit = insertion(found.File, neighbor.Span.Start, text+"\n")
+	}
+	found.MatrixEdits = []diag.Edit{edit}
+	return found.Help("run atelier matrix, which adds the row")
+}
+
+func insertion(file *source.File, at int, text string) diag.Edit {
+	return diag.Edit{File: file, Span: source.Span{Start: at, End: at}, Text: text}
+}
+
+// rowTitle returns the [titleKey] of the title in a row, or "".
+func rowTitle(row *corpus.Trace) string {
+	if row.TitleCell != nil {
+		return titleKey(row.TitleCell.Prose.Text)
+	}
+	return titleKey(cmp.Or(row.Mention.Title(), row.Mention.After()))
+}
+
+// titleKey returns a title for comparisons, without the punctuation around it and without a remark in parentheses.
+func titleKey(title string) string {
+	title, _, _ = strings.Cut(strings.Trim(title, " .:–—-()"), " (")
+	return folded(title)
+}
+
+// setCell returns the edit that replaces the content of a cell. It keeps aligned columns aligned, if the text fits.
+func setCell(file *source.File, cell *parse.Block, text string) diag.Edit {
+	if cell.Span.Len() > 0 && alignedWidths(file, cell.TableRow()) == nil {
+		return diag.Edit{File: file, Span: cell.Span, Text: text}
+	}
+	span := withPadding(file, cell)
+	width := utf8.RuneCountInString(file.Slice(span))
+	return diag.Edit{File: file, Span: span, Text: fmt.Sprintf("%-*s", width, " "+text+" ")}
+}
+
+// withPadding returns a cell with the spaces around it.
+func withPadding(file *source.File, cell *parse.Block) source.Span {
+	return source.Span{
+		Start: len(strings.TrimRight(file.Text[:cell.Span.Start], " ")),
+		End:   file.Size() - len(strings.TrimLeft(file.Text[cell.Span.End:], " ")),
+	}
+}
+
+// alignedWidths returns the characters between the pipes of a row, or nil if the header has other widths.
+func alignedWidths(file *source.File, row *parse.Row) []int {
+	widthsOf := func(line string) []int {
+		return xslices.Map(parse.SplitRow(line), func(cell source.Span) int {
+			return utf8.RuneCountInString(line[cell.Start:cell.End])
+		})
+	}
+	widths := widthsOf(file.Slice(row.Text))
+	if !slices.Equal(widths, widthsOf(file.Slice(row.Table.Head))) {
+		return nil
+	}
+	return widths
+}

@@ -1,0 +1,153 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"atelier/internal/base/diag"
+	"atelier/internal/base/xslices"
+	"atelier/internal/check"
+	"atelier/internal/corpus"
+	"atelier/internal/parse"
+)
+
+// wrongTicks compares the marks in the hand-written coverage tables with the traces.
+func wrongTicks(p *check.Pass) {
+	uses := map[*corpus.Domain]coreUses{}
+	for _, t := range matrixTables.Get(p) {
+		texts := markTexts(t)
+		for _, row := range t.Coverage {
+			if uses[row.Domain].example == nil {
+				uses[row.Domain] = coreUsesOf(row.Domain)
+			}
+			count := tickCountOf(row)
+			for _, mark := range row.Marks {
+				found := wrongTick(t.Document, row.Domain, mark, uses[row.Domain].example[mark.Core])
+				if found == nil {
+					continue
+				}
+				if disputed := uses[row.Domain].disputed[mark.Core]; disputed != nil {
+					p.Report(found.Help("first make the traces of %s agree", disputed.Name()))
+				} else {
+					p.Report(flipMark(found, mark, texts, count))
+				}
+			}
+		}
+	}
+}
+
+// coreUses has a principle of a domain for each core principle.
+type coreUses struct {
+	example  map[int]*corpus.Principle // it derives from the core principle
+	disputed map[int]*corpus.Principle // only some of its traces name the core principle
+}
+
+func coreUsesOf(d *corpus.Domain) coreUses {
+	uses := coreUses{example: map[int]*corpus.Principle{}, disputed: map[int]*corpus.Principle{}}
+	for _, p := range slices.Backward(d.Principles) {
+		cores := p.CoreNumbers()
+		for _, core := range cores {
+			uses.example[core] = p
+		}
+		others := xslices.Map(p.MatrixRows, func(row *corpus.Trace) []int { return row.Numbers })
+		others = append(others[:min(len(others), maxDuplicates)], p.InProse)
+		for _, other := range xslices.Filter(others, func(numbers []int) bool { return len(numbers) > 0 }) {
+			for _, core := range slices.Concat(without(cores, other), without(other, cores)) {
+				uses.disputed[core] = p
+			}
+		}
+	}
+	return uses
+}
+
+// wrongTick returns the finding for a mark, or nil. example derives from the mark's core principle, or is nil.
+func wrongTick(
+	d *corpus.Document, domain *corpus.Domain, mark corpus.Mark, example *corpus.Principle,
+) *diag.Diagnostic {
+	if mark.IsTick == (example != nil) {
+		return nil
+	}
+	found := diag.At(d.File, CellSpan(mark.Cell), fmt.Sprint(domain.Name, " C", mark.Core)).About(domain.First.Path)
+	found.Tier = diag.TierGenerated
+	if example == nil {
+		found.Say("%s has a tick for C%d, but none of its principles derives from it", domain.Name, mark.Core)
+	} else {
+		found.Say("%s has no tick for C%d, but %s derives from it", domain.Name, mark.Core, example.Name()).
+			With(atPrinciple(example))
+	}
+	// With a name, the place stays in the baseline if another mark of its row changes.
+	return found.Covers(d.File, found.Span, fmt.Sprint(found.Target, " ", mark.IsTick), found.Message)
+}
+
+// flipMark adds the edits with which "atelier matrix" corrects a mark, and the count of its row.
+func flipMark(found *diag.Diagnostic, mark corpus.Mark, texts map[markKind]string, count tickCount) *diag.Diagnostic {
+	if count.cell != nil && !count.isCertain {
+		return found.Help("correct this row by hand, because the column %s may count its ticks",
+			InQuotes(count.cell.Table.Header[count.cell.Column].Prose.Text))
+	}
+	if ragged(mark.Cell.TableRow()) {
+		return found.Help("correct the table or the traces")
+	}
+	text := cmp.Or(texts[markKind{mark.Core, !mark.IsTick}], texts[markKind{anyCore, !mark.IsTick}])
+	found.MatrixEdits = []diag.Edit{{File: found.File, Span: withPadding(found.File, mark.Cell), Text: text}}
+	if count.cell != nil {
+		ticks := count.ticks + 1
+		if mark.IsTick {
+			ticks = count.ticks - 1
+		}
+		number := count.cell.Prose.Span(0, len(strconv.Itoa(count.ticks)))
+		edit := diag.Edit{File: found.File, Span: number, Text: strconv.Itoa(ticks)}
+		found.MatrixEdits = append(found.MatrixEdits, edit)
+	}
+	return found.Help("if the traces are right, run atelier matrix; otherwise, correct them")
+}
+
+// A markKind is a tick or a blank, in the column of a core principle or of anyCore.
+type markKind struct {
+	core   int
+	isTick bool
+}
+
+const anyCore = -1
+
+// markTexts returns how a table writes its marks, with the spaces around them.
+func markTexts(t *corpus.MatrixTable) map[markKind]string {
+	texts := map[markKind]string{{anyCore, true}: " ✓ ", {anyCore, false}: " – "}
+	for _, row := range slices.Backward(t.Coverage) {
+		for _, mark := range row.Marks {
+			text := cmp.Or(t.Document.File.Slice(withPadding(t.Document.File, mark.Cell)), " ")
+			texts[markKind{mark.Core, mark.IsTick}] = text
+			texts[markKind{anyCore, mark.IsTick}] = text
+		}
+	}
+	return texts
+}
+
+// A tickCount is the number of ticks in a row.
+type tickCount struct {
+	ticks int
+	// cell has that number, or is nil. isCertain means that its header says that it is a count.
+	cell      *parse.Block
+	isCertain bool
+}
+
+// countCell matches "7", "7/8", and "7 of 8".
+var countCell = regexp.MustCompile(`^(\d+)(?:(?: ?/ ?| of )\d+)?$`)
+
+func tickCountOf(row corpus.CoverageRow) tickCount {
+	count := tickCount{ticks: len(xslices.Filter(row.Marks, func(m corpus.Mark) bool { return m.IsTick }))}
+	for _, cell := range row.Marks[0].Cell.TableRow().Cells {
+		match := countCell.FindStringSubmatch(cell.Prose.Text)
+		name := cell.Table.Name(cell.Column)
+		isCertain := name == "count" || name == "total"
+		followsMarks := cell.Column > row.Marks[0].Cell.Column
+		if match != nil && match[1] == strconv.Itoa(count.ticks) && (isCertain || followsMarks) && !count.isCertain {
+			count.cell = cell
+			count.isCertain = isCertain
+		}
+	}
+	return count
+}
