@@ -5,12 +5,12 @@
 // document. An editor runs the Document functions for the open file first, to answer sooner.
 //
 // A rule only reports what it sees, through its [Pass]. The engine applies the settings, ignore comments,
-// and the [Baseline] afterwards, so ordinary rules ignore them. The rules that judge the comments and
+// and the [known.Baseline] afterwards, so ordinary rules ignore them. The rules that judge the comments and
 // the baseline themselves run in a later [Stage].
 //
 // Rules don't know about each other. To get one finding per mistake, an error withholds the
 // findings of later tiers at the same place: see [diag.Tier].
 //
-// A check never changes the corpus, so several can run at once, each with its own [Baseline]. The
+// A check never changes the corpus, so several can run at once, each with its own baseline. The
 // result doesn't depend on the number of processors.
 package check
