@@ -103,7 +103,8 @@ type Place struct {
 type Fix struct {
 	Title string
 	// Safe means that the fix is certainly right. --fix applies only safe fixes.
-	Safe  bool
+	Safe bool
+	// Edits are empty if the fix of an earlier finding also cures this one.
 	Edits []Edit
 	// AddsLines means that its only edit inserts whole lines, so it can be combined with such fixes at the same place.
 	AddsLines bool

@@ -45,6 +45,8 @@ func (j *Judge) FindAges(found []*diag.Diagnostic) {
 		}
 	}
 	if j.base != nil && len(j.base.OldPaths) > 0 {
+		// A text with a file's new name may follow the move, or may have had that name before, for another file.
+		j.followMoves(found, places, moves{oldPaths: j.base.OldPaths})
 		j.followMoves(found, places, newMoves(j.base.OldPaths))
 	}
 	for _, group := range twins {

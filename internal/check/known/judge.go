@@ -68,8 +68,9 @@ func (j *Judge) Explain(found []*diag.Diagnostic, fixCommand string) {
 	for i, d := range moved {
 		*d = diag.Diagnostic{Rule: d.Rule, Severity: d.Severity, File: d.File, Span: d.Span, Message: d.Message}
 		d.Help("the baseline accepted this before a file moved; to keep it accepted, run %s", fixCommand)
-		if i == 0 {
-			d.Fix = j.baseline.moveEntries()
+		d.Fix = &diag.Fix{Title: "update the paths in the baseline", Safe: true}
+		if i == 0 { // the edit has the whole baseline, and cures all of them
+			d.Fix.Edits = []diag.Edit{j.baseline.moveEntries()}
 		}
 	}
 }

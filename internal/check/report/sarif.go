@@ -173,7 +173,7 @@ func sarifFinding(prefix string, d *diag.Diagnostic, fingerprint string, index i
 			Message:          &sarifText{rel.Message},
 		})
 	}
-	if d.Fix != nil && d.Fix.Safe {
+	if d.Fix != nil && d.Fix.Safe && len(d.Fix.Edits) > 0 {
 		r.Fixes = []sarifFix{sarifFixOf(prefix, d.Fix)}
 	}
 	return r
