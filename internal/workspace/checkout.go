@@ -12,6 +12,7 @@ import (
 	"testing/fstest"
 
 	"atelier/internal/base/git"
+	"atelier/internal/base/memfs"
 	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
@@ -57,7 +58,7 @@ func (v *checkoutView) over(disk fs.FS, dir string) (*overlayFS, error) {
 		target, _ := safefs.ReadIfExists(disk, name) // without a target, the link is broken
 		view.written[name] = &fstest.MapFile{Data: target, Mode: fs.ModeSymlink}
 	}
-	view.addParents()
+	view.upper = memfs.New(view.written)
 	view.omitted = map[string]bool{}
 	for _, name := range slices.AppendSeq(checkout.EmptySubmodules, maps.Keys(v.omitted)) {
 		view.omitted[name] = true

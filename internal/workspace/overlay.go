@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing/fstest"
 
+	"atelier/internal/base/memfs"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus/filetree"
@@ -21,8 +22,8 @@ import (
 type overlayFS struct {
 	base    fs.FS
 	changes []source.Change
-	written fstest.MapFS    // the standard library's only in-memory file system
-	parents map[string]bool // the folders above written files
+	written fstest.MapFS
+	upper   *memfs.FS // shows written
 	deleted map[string]bool
 	omitted map[string]bool // see [filetree.Checkout.Omitted]
 }
@@ -33,7 +34,6 @@ func newOverlayFS(base fs.FS, changes []source.Change) *overlayFS {
 		base:    base,
 		changes: changes,
 		written: fstest.MapFS{},
-		parents: map[string]bool{},
 		deleted: map[string]bool{},
 	}
 	for _, c := range changes {
@@ -50,16 +50,8 @@ func newOverlayFS(base fs.FS, changes []source.Change) *overlayFS {
 	if below, isOverlay := base.(*overlayFS); isOverlay {
 		o.omitted = below.omitted
 	}
-	o.addParents()
+	o.upper = memfs.New(o.written)
 	return o
-}
-
-func (o *overlayFS) addParents() {
-	for name := range o.written {
-		for dir := path.Dir(name); !o.parents[dir]; dir = path.Dir(dir) {
-			o.parents[dir] = true
-		}
-	}
 }
 
 func (o *overlayFS) isEmpty() bool { return len(o.written)+len(o.deleted) == 0 }
@@ -72,11 +64,11 @@ func (o *overlayFS) with(changes []source.Change) *overlayFS {
 // layer returns the file system that is responsible for a path.
 func (o *overlayFS) layer(name string) fs.FS {
 	if o.written[name] != nil || o.deleted[name] {
-		return o.written
+		return o.upper
 	}
-	if o.parents[name] {
+	if o.upper.HasFolder(name) {
 		if _, err := fs.Lstat(o.base, name); err != nil {
-			return o.written
+			return o.upper
 		}
 	}
 	return o.base
@@ -116,8 +108,8 @@ func (o *overlayFS) ReadDir(dir string) ([]fs.DirEntry, error) {
 		return entries, err
 	}
 	byName := map[string]fs.DirEntry{}
-	if o.parents[dir] {
-		written, _ := o.written.ReadDir(dir) // it has this folder
+	if o.upper.HasFolder(dir) {
+		written, _ := fs.ReadDir(o.upper, dir) // it has this folder
 		for _, e := range written {
 			byName[e.Name()] = e
 		}
