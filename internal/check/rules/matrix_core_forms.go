@@ -19,7 +19,7 @@ type coreForm struct{ format, separator int }
 var (
 	// coreFormats are formats for a number and a title.
 	coreFormats    = []string{"C%[1]d", "C%d %s", "C%d (%s)", "`C%[1]d`", "`C%d %s`", "**C%[1]d**"}
-	coreSeparators = []string{", ", ",", "/", " / ", " + ", " "}
+	coreSeparators = []string{", ", ",", "/", " / ", " + ", " and ", " "}
 )
 
 // coreForms reads and writes the core principles in the hand-written rows of the matrix.

@@ -35,14 +35,18 @@ func ownCores(p *corpus.Principle) []int {
 func rewriteRow(pass *check.Pass, found *diag.Diagnostic, row *corpus.Trace) *diag.Diagnostic {
 	p := row.Principle()
 	cores := ownCores(p)
-	isOutranked := p.HasOwnRow() || len(row.Cores) == 0 // a lone sentence may be the typo
-	if !isOutranked || len(cores) == 0 || sameSet(cores, row.Numbers) || row.CoreCell == nil || ragged(row.Row) {
+	if len(cores) == 0 || sameSet(cores, row.Numbers) || row.CoreCell == nil || ragged(row.Row) {
 		return found
+	}
+	if !p.HasOwnRow() && len(row.Cores) > 0 { // a lone sentence may be the typo
+		return found.Help("if the text is right, write %s in this cell by hand; otherwise, correct the text, "+
+			"and put remarks about other core principles in parentheses", coreList(cores))
 	}
 	forms := matrixForms.Get(pass)
 	form, hasForm := forms.of(row)
 	lost := without(row.Numbers, cores)
 	hasOutdatedReason := forms.namesAny(row.Why, lost)
+	found.NoFixIf(hasOutdatedReason) // it would keep that reason
 	isStillNamed := func(m *parse.Mention) bool { return slices.Contains(lost, m.Number) }
 	switch title := rowTitle(row); {
 	case title != "" && title != titleKey(p.Title):

@@ -30,7 +30,7 @@ func wrongTicks(p *check.Pass) {
 					continue
 				}
 				if disputed := uses[row.Domain].disputed[mark.Core]; disputed != nil {
-					p.Report(found.Help("first make the traces of %s agree", disputed.Name()))
+					p.Report(found.Help("first resolve the finding about the trace of %s", disputed.Name()))
 				} else {
 					p.Report(flipMark(found, mark, texts, count))
 				}
@@ -42,19 +42,26 @@ func wrongTicks(p *check.Pass) {
 // coreUses has a principle of a domain for each core principle.
 type coreUses struct {
 	example  map[int]*corpus.Principle // it derives from the core principle
-	disputed map[int]*corpus.Principle // only some of its traces name the core principle
+	disputed map[int]*corpus.Principle // one of its traces or rows lacks the core principle
 }
 
 func coreUsesOf(d *corpus.Domain) coreUses {
 	uses := coreUses{example: map[int]*corpus.Principle{}, disputed: map[int]*corpus.Principle{}}
+	hasRows := d.HasMatrixRows()
 	for _, p := range slices.Backward(d.Principles) {
 		cores := p.CoreNumbers()
 		for _, core := range cores {
 			uses.example[core] = p
 		}
 		others := xslices.Map(p.MatrixRows, func(row *corpus.Trace) []int { return row.Numbers })
-		others = append(others[:min(len(others), maxDuplicates)], p.InProse)
-		for _, other := range xslices.Filter(others, func(numbers []int) bool { return len(numbers) > 0 }) {
+		if hasRows && len(others) == 0 {
+			others = append(others, nil) // its row is missing
+		}
+		others = others[:min(len(others), maxDuplicates)]
+		if len(p.InProse) > 0 {
+			others = append(others, p.InProse)
+		}
+		for _, other := range others {
 			for _, core := range slices.Concat(without(cores, other), without(other, cores)) {
 				uses.disputed[core] = p
 			}

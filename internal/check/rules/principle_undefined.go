@@ -99,6 +99,9 @@ func principleUndefined(p *check.Pass, doc *corpus.Document) {
 			continue
 		}
 		d := domainDefinitions(ref.Domain).undefined(ref)
+		if ref.Role == corpus.InTrace && doc == p.Corpus.Matrix {
+			d.Help("correct the number; if you deleted the principle, delete this row too")
+		}
 		if ref.Alternative != nil {
 			d.Help("correct the number, or write “%s” if you mean that principle", ref.Alternative.Name())
 		}

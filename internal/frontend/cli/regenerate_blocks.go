@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -65,7 +66,9 @@ func (o *generateOptions) run(ctx context.Context, _ []string) error {
 	if o.dryRun {
 		return o.printDiff(prefix, changes...)
 	}
-	o.printRows(rows.Changes)
+	if err := o.printRows(rows.Changes); err != nil {
+		return err
+	}
 	s.RecoverWrites()
 	if err := s.Workspace().ApplyAll(ctx, changes); err != nil {
 		return err
@@ -75,14 +78,19 @@ func (o *generateOptions) run(ctx context.Context, _ []string) error {
 }
 
 // printRows prints the changes to hand-written rows. --quiet hides them only if the file loses no row.
-func (o *generateOptions) printRows(changes []source.Change) {
+func (o *generateOptions) printRows(changes []source.Change) error {
 	for _, c := range changes {
 		lines := xslices.Map(textdiff.ChangedLines(string(c.Old), string(c.New)), plaintext.SafeLine)
-		if !o.quiet || slices.ContainsFunc(lines, func(line string) bool { return line[0] == '-' }) {
-			o.warn("Changing rows in %s; check that their text still fits:\n  %s",
-				c.Path, strings.Join(lines, "\n  "))
+		if o.quiet && !slices.ContainsFunc(lines, func(line string) bool { return line[0] == '-' }) {
+			continue
+		}
+		_, err := fmt.Fprintf(o.env.err, "Changing rows in %s; check that their text still fits:\n  %s\n",
+			c.Path, strings.Join(lines, "\n  "))
+		if err != nil {
+			return fmt.Errorf("cannot print the old rows, so nothing was written: %w", err)
 		}
 	}
+	return nil
 }
 
 // checkInputs fails if the source of the blocks has errors that the command doesn't cure, and that aren't in the
