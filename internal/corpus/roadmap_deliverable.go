@@ -3,7 +3,6 @@ package corpus
 import (
 	"context"
 	"io/fs"
-	"maps"
 	"path"
 	"regexp"
 	"strings"
@@ -132,19 +131,24 @@ func (c *Corpus) findPlanned() map[string]bool {
 	return planned
 }
 
-// WithoutPlansFor returns the same corpus, except that the roadmap plans no document that an earlier revision has.
-// Such a document was deleted or moved, so the links to it are broken.
+// WithoutPlansFor returns the same corpus, except that neither the roadmap nor the manifest plans a document that an
+// earlier revision has. Such a document was deleted or moved, so the links to it are broken.
 func (c *Corpus) WithoutPlansFor(earlier *Corpus) *Corpus {
-	planned := maps.Clone(c.planned)
-	maps.DeleteFunc(planned, func(name string, _ bool) bool { return earlier.Document(name) != nil })
-	if len(planned) == len(c.planned) {
+	isPlanned := func(name string) bool { return c.Document(name) == nil && c.Plans(name) }
+	removed := xslices.Filter(earlier.Paths(), isPlanned)
+	if len(removed) == 0 {
 		return c
 	}
 	documents := xslices.Map(c.Documents, func(d *Document) *parse.Document { return d.Document })
 	out := newCorpus(c.tree, c.Selection(), documents)
 	out.findDomains()
 	out.defineNames()
-	out.planned = planned
+	for _, name := range removed {
+		delete(out.planned, name)
+		if row := out.Manifest.RowOf(name); row != nil {
+			row.Planned = false
+		}
+	}
 	_ = out.resolveReferences(context.Background()) // it fails only if its context ends
 	return out
 }

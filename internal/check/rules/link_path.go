@@ -18,7 +18,13 @@ import (
 )
 
 func linkDangling(p *check.Pass, d *corpus.Document) {
-	eachLink(missingTarget)(p, d)
+	eachLink(func(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
+		found := missingTarget(c, ref)
+		if found != nil && ref.Problem == corpus.NoTarget && p.Base != nil && p.Base.Corpus.Document(ref.Path) != nil {
+			found.Help("this change deletes or moves the document, so remove the link, or correct its path")
+		}
+		return found
+	})(p, d)
 	manifestMissingDocuments(p, d)
 }
 
@@ -60,10 +66,11 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference, mayBePlan bool) *diag
 		d.Help("GitHub doesn't replace variables; correct the path, or add it to uncheckedLinks in atelier.yaml").
 			MayWeaken()
 	case c.Manifest != nil && mayBeDocument && !strings.HasPrefix(ref.Path, "../"):
-		d.Help("correct the path, or list the document in the manifest as planned")
+		d.Help("correct the path, remove the link, or list the document in the manifest as planned")
 	}
+	isDomain := !source.IsMarkdown(written) && written == c.DomainFolder(written+".md")
 	switch {
-	case ref.Link == nil && (strings.HasSuffix(written, "/") || written == c.DomainFolder(written+".md")):
+	case ref.Link == nil && (strings.HasSuffix(written, "/") || isDomain):
 		d.Say("there is no folder “%s”", written)
 	case ref.Link == nil:
 		d.Say("there is no document “%s”", written)

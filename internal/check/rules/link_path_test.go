@@ -90,7 +90,7 @@ func TestLinkRelatedLocations(t *testing.T) {
 			"domains/sample", "domains/sample/first-principles.md:7:47 the first link from “domains/sample”",
 		}},
 		{"link/dangling", "the most similar document", []edit{{decisions, topOf, topOf + "\nSee `domains/sample/topik`.\n"}}, []string{
-			"correct the path, or list the document in the manifest as planned", "domains/sample/topik",
+			"correct the path, remove the link, or list the document in the manifest as planned", "domains/sample/topik",
 			"domains/sample/topic.md:1:3 the closest match",
 		}},
 		{"link/dangling", "an address in brackets", []edit{{decisions, topOf, topOf + "\nSee [a]((https://h/x)).\n"}}, []string{

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -31,13 +32,14 @@ func manifestUnlistedDocument(p *check.Pass) {
 			continue
 		}
 		found := diag.At(d.File, TitleSpan(d), d.Path).About(d.Path).Say("%s doesn't list %s", m.Document.Path, d.Path).
-			Help("add the document to the manifest").With(relatedTitle(m.Document, "the manifest"))
+			Help("add its path to the manifest, for example with this line").
+			With(relatedTitle(m.Document, "the manifest"))
 		missing := []*corpus.Document{d}
 		switch domain := d.Domain; {
 		case domain == nil:
 		case d == domain.First:
 			found.Target = domain.Path
-			found.Help("add the domain “%s” to the manifest, with each of its documents", domain.Name)
+			found.Help("add the domain “%s” to the manifest, with the path of each of its documents", domain.Name)
 			missing = xslices.Filter(domain.Documents, func(d *corpus.Document) bool { return IsUnlisted(c, d) })
 		case domain.First.Row == nil:
 			continue // one finding for the whole domain
@@ -47,9 +49,11 @@ func manifestUnlistedDocument(p *check.Pass) {
 		}
 		for _, d := range missing {
 			found.Covers(d.File, TitleSpan(d), path.Base(d.Path), m.Document.Path+" doesn't list "+d.Path)
+			found.Snippet = append(found.Snippet, plaintext.SafeLine("- `"+d.Path+"`"))
 		}
 		if edit, ok := rows.insert(c, missing); ok {
 			found.Fix = &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}, AddsLines: true}
+			found.Snippet = xslices.Map(strings.Split(edit.Text, "\n")[1:], plaintext.SafeLine)
 			if len(missing) > 1 {
 				found.Fix.Title = fmt.Sprintf("add its %d rows to the manifest", len(missing))
 			}
