@@ -40,7 +40,7 @@ func (c *Corpus) readCurrentMilestone() milestone {
 // IsNewWork reports whether the current milestone delivers a document, a folder above it, or its domain.
 func (c *Corpus) IsNewWork(d *Document) bool {
 	delivers := c.milestone().delivers
-	return nearest(delivers, d.Path) || (d.Domain != nil && delivers[d.Domain.First.Path])
+	return Nearest(delivers, d.Path) || (d.Domain != nil && delivers[d.Domain.First.Path])
 }
 
 // PhaseThatAdds returns the incomplete phase of the current milestone that will add a document to an index, which is
@@ -50,11 +50,11 @@ func (c *Corpus) PhaseThatAdds(d *Document, index string) *RoadmapPhase {
 	if !c.IsNewWork(d) {
 		return nil
 	}
-	return nearest(c.milestone().due, index)
+	return Nearest(c.milestone().due, index)
 }
 
-// nearest returns the value for a path, or else for the nearest folder above it that has one.
-func nearest[V any](values map[string]V, name string) (value V) {
+// Nearest returns the value for a path, or else for the nearest folder above it that has one.
+func Nearest[V any](values map[string]V, name string) (value V) {
 	for ; name != "." && name != "/"; name = path.Dir(name) {
 		if found, ok := values[name]; ok {
 			return found

@@ -213,6 +213,11 @@ func (m *Manifest) RecordOf(name string) *ManifestRow {
 	return m.records[name]
 }
 
+// StatesDateOf reports whether a document has a recorded date, or a Since in its own row.
+func (m *Manifest) StatesDateOf(name string) bool {
+	return m.RecordOf(name) != nil || m.RowOf(name).HasOwnSince()
+}
+
 func (m *Manifest) listsDomain(name string) bool { return m != nil && m.domains[name] }
 
 // Plans reports whether the manifest lists a path that is not written yet.

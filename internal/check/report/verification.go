@@ -259,7 +259,7 @@ func (v *verifier) links() []string {
 func (v *verifier) assumedDates() {
 	var domains []*corpus.Domain
 	for _, d := range v.Corpus.Domains {
-		hasError := len(v.failed[failure{d.First.File, "change/undated-domain"}]) > 0
+		hasError := len(v.failed[failure{d.First.File, "change/undated-document"}]) > 0
 		if v.Corpus.DateOf(d.First.Path).Source == corpus.Assumed && v.selects(d.First.Path) && !hasError {
 			domains = append(domains, d)
 		}

@@ -36,7 +36,11 @@ func backLink(p *check.Pass, x corpus.Crossing) *diag.Diagnostic {
 		seeDate(d, "this document", older)
 		seeDate(d, "the newer document", newer)
 		seeLostSince(c, d, x)
-		helpAcknowledge(p, d, "link from the newer document instead. To correct a date, "+howToDate(c), x)
+		remedy := "link from the newer document instead. To correct a date, " + howToDate(c)
+		if inheritsOldDate(p, x.From) {
+			remedy = "this document is new, so name its path in the phase of " + c.Config.Roadmap + " that writes it"
+		}
+		helpAcknowledge(p, d, remedy, x)
 	}
 	if x.Path != to && x.Status != corpus.External {
 		d.Message += "; " + InQuotes(x.Text) + " belongs to that document"
@@ -54,6 +58,15 @@ func backLink(p *check.Pass, x corpus.Crossing) *diag.Diagnostic {
 		}
 	}
 	return d
+}
+
+// inheritsOldDate reports whether a change adds a document that gets the date of finished work from its domain.
+func inheritsOldDate(p *check.Pass, d *corpus.Document) bool {
+	c := p.Corpus
+	if p.Base == nil || p.Base.Document(d.Path) != nil || !c.HasRoadmap() || c.Manifest.StatesDateOf(d.Path) {
+		return false
+	}
+	return p.Base.Corpus.IsFinished(c.DateOf(d.Path))
 }
 
 // helpAcknowledge sets a help that offers a remedy, and the table that acknowledges some links instead.

@@ -33,12 +33,12 @@ var Checks = check.Catalog{
 			Corpus:   changeRedirectedCitation,
 		},
 		{
-			Name:     "change/undated-domain",
-			Summary:  "a new domain is in no phase of the roadmap, and has no “Since”",
+			Name:     undatedRule,
+			Summary:  "a new domain has no date, or a new document lacks that of the phase that plans it",
 			Severity: diag.Error,
 			Tier:     diag.TierComparisons,
-			Stage:    check.StageMain, // so that it can withhold the back-links that the assumed date causes
-			Corpus:   changeUndatedDomain,
+			Stage:    check.StageMain, // so that it can withhold the back-links that the wrong date causes
+			Corpus:   changeUndatedDocument,
 		},
 		{
 			Name:     "change/weakened-check",

@@ -74,10 +74,16 @@ func oldDates(before, after *corpus.Corpus, kind dateChange) map[string]corpus.D
 // WithOldDates returns the corpus after a change, without the side effects on its dates. Then only
 // change/redated-document reports them, and no link changes its direction.
 func WithOldDates(before, after *corpus.Corpus) *corpus.Corpus {
-	if severity, isSet := before.Config.SeverityOf("change/redated-document"); isSet && severity < diag.Error {
+	if !isError(before, "change/redated-document") {
 		return after // the new dates can reach the default branch
 	}
 	return after.WithDates(oldDates(before, after, sideEffect))
+}
+
+// isError reports whether the settings of a corpus leave a rule's default severity of error as it is.
+func isError(c *corpus.Corpus, rule string) bool {
+	severity, isSet := c.Config.SeverityOf(rule)
+	return !isSet || severity == diag.Error
 }
 
 func changeRedatedDocument(p *check.Pass) {
@@ -168,15 +174,21 @@ func recordDates(c *corpus.Corpus, dates map[string]corpus.Date) *diag.Fix {
 		text.WriteString("\n\n## Dates\n\nThese documents keep their dates, whatever the roadmap says.\n\n" +
 			"| Written in | Document |\n| --- | --- |")
 	}
+	var edits []diag.Edit
 	for _, document := range slices.Sorted(maps.Keys(dates)) {
-		fmt.Fprintf(&text, "\n| %s | `%s` |", dates[document].CellText(), strings.ReplaceAll(document, "|", `\|`))
+		date := dates[document].CellText()
+		if record := c.Manifest.RecordOf(document); record.Dated() {
+			edits = append(edits, diag.Edit{File: edit.File, Span: rules.CellSpan(record.SinceCell), Text: date})
+		} else {
+			fmt.Fprintf(&text, "\n| %s | `%s` |", date, strings.ReplaceAll(document, "|", `\|`))
+		}
 	}
 	if edit.Span.End == len(edit.File.Text) {
 		text.WriteByte('\n')
 	}
 	edit.Span.Start = edit.Span.End
 	edit.Text = text.String()
-	return &diag.Fix{Title: "record the dates in " + name, Safe: true, Edits: []diag.Edit{edit}}
+	return &diag.Fix{Title: "record the dates in " + name, Safe: true, Edits: append(edits, edit)}
 }
 
 // dateTable returns the first table of dates without other columns, or nil. The manifest may be nil.

@@ -25,7 +25,7 @@ func TestHistories(t *testing.T) {
 	t.Setenv("HOME", t.TempDir()) // no settings of git
 	t.Run("short", func(t *testing.T) {
 		h := newHistory(t, manifestForms[3], 1)
-		h.milestone(3, []work{newDomain, revision, newDomain, newLanguage}, 1)
+		h.milestone(3, []work{newDomain, revision, guideInFolder, newLanguage, flatGuides}, 1)
 	})
 	for i, form := range manifestForms {
 		for seed := range longtest.Size(0, 2) {
@@ -33,7 +33,7 @@ func TestHistories(t *testing.T) {
 				t.Parallel()
 				h := newHistory(t, form, uint64(100*i+seed))
 				for number := 3; number <= 5; number++ {
-					draw := func() work { return pick(h, []work{newDomain, newDomain, newGuide, revision, newLanguage}) }
+					draw := func() work { return pick(h, allWork) }
 					h.milestone(number, []work{draw(), draw(), draw()}, pick(h, []int{1, 2, number}))
 				}
 			})
@@ -61,7 +61,12 @@ const (
 	newGuide    work = "guide"
 	newLanguage work = "language"
 	revision    work = "revision"
+	// The phases for these two name only a folder.
+	flatGuides    work = "flat language guides"
+	guideInFolder work = "guide in a folder"
 )
+
+var allWork = []work{newDomain, newDomain, newGuide, revision, newLanguage, flatGuides, guideInFolder}
 
 // A datedDocument is a document with its true date.
 type datedDocument struct {
@@ -71,6 +76,8 @@ type datedDocument struct {
 }
 
 func (d *datedDocument) hasPrinciples() bool { return path.Base(d.path) == "first-principles.md" }
+
+func (d *datedDocument) isFlat() bool { return path.Dir(d.path) == "languages" }
 
 // mayLinkTo reports whether another document is older, and in another domain.
 func (d *datedDocument) mayLinkTo(other *datedDocument) bool {
@@ -116,14 +123,14 @@ func (h *history) milestone(number int, phases []work, kept int) {
 		texts[i], paths[i] = h.draft(w)
 	}
 	h.plan(number, append(texts, "MANIFEST.md, matrix/{principles-matrix, domain-coverage}.md")...)
-	h.merge("plan", "milestone", slices.Contains(phases, revision))
+	h.merge("plan", "milestone", slices.Contains(phases, revision) || slices.Contains(phases, guideInFolder))
 	if sections := strings.Split(h.read("ROADMAP.md"), "\n## "); kept < len(sections)-1 {
 		h.write("ROADMAP.md", strings.Join(slices.Delete(sections, 1, len(sections)-kept), "\n## "))
 		h.merge("archive", "milestone", true)
 	}
 	for i, w := range phases {
 		h.deliver(number, i+1, paths[i]...)
-		h.merge(string(w), "milestone", w == newLanguage)
+		h.merge(string(w), "milestone", w == newLanguage || w == flatGuides || w == guideInFolder)
 	}
 	h.deliver(number, len(phases)+1)
 	h.integrate()
@@ -148,11 +155,19 @@ func (h *history) word() (word string) {
 // draft returns the deliverables of a phase, and the paths that it will create.
 func (h *history) draft(w work) (text string, paths []string) {
 	name, guide := h.word(), h.word()
+	var oldFolder string
+	if w == newGuide || w == guideInFolder {
+		oldFolder = path.Dir(pick(h, xslices.Filter(h.documents, (*datedDocument).hasPrinciples)).path)
+	}
 	switch w {
+	case flatGuides:
+		return "Two more in languages/", []string{"languages/" + name + ".md", "languages/" + guide + ".md"}
+	case guideInFolder:
+		return "One more in " + oldFolder + "/", []string{oldFolder + "/" + guide + ".md"}
 	case revision:
 		return "More examples in " + pick(h, h.documents).path, nil
 	case newGuide:
-		text = path.Join(path.Dir(pick(h, h.documents).path), guide+".md")
+		text = path.Join(oldFolder, guide+".md")
 		return text, []string{text}
 	case newLanguage:
 		name = "languages/" + name
@@ -179,6 +194,8 @@ func (h *history) deliver(milestone, phase int, paths ...string) {
 		text := fmt.Sprintf("# %s\n\n> Derives from `%s/first-principles.md`. Applies P1.\n", h.word(), path.Dir(name))
 		if d.hasPrinciples() {
 			text = fmt.Sprintf("# %s\n\n### P1. Clean %[1]s\n\nWipe it. This derives from `C1 Care`.\n", path.Base(path.Dir(name)))
+		} else if d.isFlat() {
+			text = fmt.Sprintf("# %s\n\nFormat the code.\n", h.word())
 		}
 		if older := xslices.Filter(h.documents, d.mayLinkTo); len(older) > 0 {
 			text += "\nSee `" + pick(h, older).path + "`.\n"
@@ -195,6 +212,8 @@ func (h *history) integrate() {
 		folder := path.Dir(d.path)
 		switch {
 		case d.isListed:
+		case strings.Contains(h.form.row, "FOLDER") && d.isFlat():
+			h.replace("MANIFEST.md", "# Manifest\n\n", "# Manifest\n\n- `"+d.path+"`\n\n")
 		case strings.Contains(h.form.row, "FOLDER") && !d.hasPrinciples():
 			start := "`" + folder + "/` | first-principles"
 			h.replace("MANIFEST.md", start, start+", "+strings.TrimSuffix(path.Base(d.path), ".md"))
