@@ -13,12 +13,14 @@ site:
         - check.md
         - ci.md
         - protection.md
+        - milestones.md
         - editors.md
         - traces.md
         - rename.md
         - review.md
         - coding-agents.md
         - publish.md
+        - replace-corpus.md
     - Reference:
         - commands.md
         - settings.md
