@@ -53,7 +53,10 @@ func manifestUnlistedDocument(p *check.Pass) {
 		}
 		if edit, ok := rows.insert(c, missing); ok {
 			found.Fix = &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}, AddsLines: true}
-			found.Snippet = xslices.Map(strings.Split(edit.Text, "\n")[1:], plaintext.SafeLine)
+			hidesPhase := c.HasRoadmap() && strings.Contains(edit.Text, "| "+corpus.NoPhase+" |")
+			if !hidesPhase { // that cell would outrank the phase that plans the document
+				found.Snippet = xslices.Map(strings.Split(edit.Text, "\n")[1:], plaintext.SafeLine)
+			}
 			if len(missing) > 1 {
 				found.Fix.Title = fmt.Sprintf("add its %d rows to the manifest", len(missing))
 			}
