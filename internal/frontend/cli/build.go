@@ -61,6 +61,9 @@ func (o *buildOptions) run(ctx context.Context, _ []string) error {
 	o.Progress.Stop()
 	o.notes(s.ScopeNotes())
 	o.notes(result.Notes)
+	for _, warning := range result.Warnings {
+		o.warn("%s", warning)
+	}
 	if o.verbose && result.HistoryErr != nil {
 		o.note("cannot read the change history: %v", result.HistoryErr)
 	}

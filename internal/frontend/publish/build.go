@@ -11,6 +11,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/repourl"
 	"atelier/internal/base/term"
 	"atelier/internal/check/report"
@@ -43,6 +44,8 @@ type BuildResult struct {
 	Files int
 	// Notes tell the user about problems that didn't stop the build.
 	Notes []string
+	// Warnings are about mistakes in the site that the build couldn't avoid.
+	Warnings []string
 	// Findings are set if the build failed with [ErrCorpusHasErrors]. Only the errors have their whole text.
 	Findings *report.Findings
 	// HistoryErr is the reason why pages have no dates, or nil.
@@ -85,36 +88,42 @@ func Build(ctx context.Context, s *workspace.Snapshot, o BuildOptions) (result B
 	}
 	result.Notes = append(result.Notes, leftOut(s.Corpus().Published())...)
 	options.Highlighter = new(highlight.Highlighter)
-	result.Files, err = writeSite(ctx, s, result.Dir, options, o.Progress)
+	err = result.write(ctx, s, options, o.Progress)
 	if stopped := options.Highlighter.Err(); stopped != nil {
 		result.Notes = append(result.Notes, stopped.Error())
 	}
 	return result, err
 }
 
-// writeSite renders and writes a site, and returns the number of its files.
-func writeSite(
-	ctx context.Context, s *workspace.Snapshot, output string, options site.Options, progress *term.Progress,
-) (int, error) {
+// write renders a site into Dir, and sets Files and Warnings.
+func (r *BuildResult) write(
+	ctx context.Context, s *workspace.Snapshot, options site.Options, progress *term.Progress,
+) error {
 	progress.Begin("rendering")
 	if progress != nil {
 		options.Progress = progress.Count
 	}
 	planned, err := site.Prepare(s.Corpus(), s.FS(), options)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	if err := s.CheckSiteNotInput(output, planned.Paths()); err != nil {
-		return 0, err
+	if err := s.CheckSiteNotInput(r.Dir, planned.Paths()); err != nil {
+		return err
 	}
 	var files atomic.Int64
-	err = outdir.Write(output, func(sink outdir.Sink) error {
+	err = outdir.Write(r.Dir, func(sink outdir.Sink) error {
 		return planned.Each(ctx, func(path string, write func(io.Writer) error) error {
 			files.Add(1)
 			return sink(path, write)
 		})
 	})
-	return int(files.Load()), err
+	r.Files = int(files.Load())
+	if pointers := planned.LFSPointers(); len(pointers) > 0 && err == nil {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("The site has only a Git LFS pointer for %s, such as %s.\n"+
+			"Run git lfs pull, and build again. In a workflow, add “lfs: true” to the checkout.",
+			plaintext.Count(len(pointers), "file"), pointers[0]))
+	}
+	return err
 }
 
 // siteOptions converts the settings. If url isn't empty, it replaces the configured URL.
