@@ -8,16 +8,13 @@ import (
 	"atelier/site/catalog"
 	"atelier/site/markdown"
 	"atelier/site/markup"
-	"atelier/site/routes"
-	"atelier/site/theme"
 )
 
 // CodeBlock implements [markdown.Page].
 func (p *placement) CodeBlock(language, code string) template.HTML {
 	var w markup.Writer
 	if language == parse.DiagramLanguage { // without JavaScript, readers see the source of the diagram
-		script := routes.Relative(p.url, theme.DiagramScript, "")
-		w.Start("figure", markup.Class("code diagram"), markup.Attr("data-script", script))
+		w.Start("figure", markup.Class("code diagram"))
 		w.Element("pre", code, markdown.Scrollable("", "Diagram")...)
 		w.Append("</figure>\n")
 		return w.HTML()

@@ -17,6 +17,7 @@ import (
 	"atelier/site/catalog"
 	"atelier/site/markup"
 	"atelier/site/routes"
+	"atelier/site/theme"
 )
 
 // A row is an entry of a list on a page. Each template uses the fields that its list
@@ -158,13 +159,15 @@ const (
 		"base-uri 'none'; form-action 'self'"
 )
 
-// allowDiagramsIn relaxes the page's Content Security Policy if a part of a document that it shows has a diagram.
+// allowDiagramsIn adds the script for diagrams, and relaxes the page's Content Security Policy, if a part of a document
+// that the page shows has a diagram.
 func (f *frame) allowDiagramsIn(d *corpus.Document, part source.Span) {
 	isDiagram := func(code *parse.Fence) bool {
 		return code.Language == parse.DiagramLanguage && part.Contains(code.Span.Start)
 	}
-	if slices.ContainsFunc(d.Fences, isDiagram) {
+	if f.Policy != diagramPolicy && slices.ContainsFunc(d.Fences, isDiagram) {
 		f.Policy = diagramPolicy
+		f.Scripts = append(f.Scripts, theme.DiagramScript)
 	}
 }
 

@@ -17,7 +17,7 @@ type retiredPage struct {
 	Name, Why, Current string
 }
 
-// redirect returns a page that redirects without JavaScript.
+// redirect returns a page that redirects. With JavaScript, it keeps the anchor.
 func (s *builder) redirect(url, source, target string) Page {
 	return Page{URL: url, Source: source, write: func(s *builder, w io.Writer) error {
 		page := redirectPage{movedTitle, routes.Relative(url, target, ""), routes.RootOf(url), s.canonical(target)}

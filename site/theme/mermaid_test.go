@@ -15,7 +15,7 @@ const (
 
 // TestMermaidChecksum makes a change to the script visible, because nobody can review its diff.
 func TestMermaidChecksum(t *testing.T) {
-	script, err := assetFiles.ReadFile(DiagramScript)
+	script, err := assetFiles.ReadFile("assets/mermaid.min.js")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,8 +17,8 @@ var templateFiles embed.FS
 //go:embed assets
 var assetFiles embed.FS
 
-// DiagramScript is the path of the script that draws diagrams. Only pages with a diagram load it.
-const DiagramScript = "assets/mermaid.min.js"
+// DiagramScript is the asset that draws diagrams. Only pages with a diagram load it, and it loads Mermaid.
+const DiagramScript = "diagrams.js"
 
 // Templates are the parsed templates of a site.
 type Templates struct {
@@ -41,7 +41,7 @@ func ParseTemplates(funcs template.FuncMap) Templates {
 	return Templates{Shared: shared, Pages: pages}
 }
 
-// Assets returns the paths of the built-in files in a site, such as "assets/style.css". The diagram script is large,
+// Assets returns the paths of the built-in files in a site, such as "assets/style.css". Mermaid is large,
 // so it is included only if the site has diagrams.
 func Assets(diagrams bool) []string {
 	names, _ := fs.Glob(assetFiles, "assets/*") // the pattern is valid
