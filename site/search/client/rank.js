@@ -172,10 +172,11 @@ function phraseScore(unit, terms) {
   );
 }
 
-// isTitle reports whether a query has the words of a unit's title, and no others except its id.
+// isTitle reports whether a query has the words of a unit's title, and no others except its id. The same stem counts
+// only if the page also has the typed word. So "retry" is the title "Retries", but "CORS" isn't "Core".
 function isTitle(unit, terms) {
   const isIn = (term, fields) => term.matches.get(unit)?.fields & fields;
-  if (!terms.every((term) => isIn(term, inTitle | inID))) return false;
+  if (!terms.every((term) => isIn(term, inTitle | inID) && term.pages.has(unit.page))) return false;
   return (
     unique(terms.filter((term) => isIn(term, inTitle)).flatMap((term) => partsOf(term.word))).length ===
     unit.titleLength
