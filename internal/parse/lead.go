@@ -23,6 +23,8 @@ type Lead struct {
 	// Continuation is the list or code block that the lead introduces with a colon, in whole lines.
 	// Otherwise, it is empty.
 	Continuation source.Span
+	// IntroducesTable means that the lead ends with a colon, and that a table follows it.
+	IntroducesTable bool
 }
 
 const (
@@ -177,6 +179,7 @@ func (d *Document) leadIn(b *Block, words Range, text source.Span) Lead {
 		lead.Span.End = p.Span(words.End, words.End).Start
 	} else if strings.HasSuffix(lead.Text, ":") {
 		lead.Continuation = d.listOrCodeAfter(b, text.End)
+		lead.IntroducesTable = lead.Continuation.Len() == 0 && d.hasTableAfter(b, text.End)
 	}
 	lead.Span.End = max(lead.Span.Start, lead.Span.End)
 	var lines []string
@@ -185,6 +188,12 @@ func (d *Document) leadIn(b *Block, words Range, text source.Span) Lead {
 	}
 	lead.Markdown = strings.Join(lines, " ")
 	return lead
+}
+
+// hasTableAfter reports whether the next block starts a table, before a limit.
+func (d *Document) hasTableAfter(b *Block, limit int) bool {
+	next := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.Start >= b.Span.End })
+	return next < len(d.Blocks) && d.Blocks[next].Table != nil && d.Blocks[next].Span.Start < limit
 }
 
 // listOrCodeAfter returns the lines of the list or code block directly after a block, up to a limit.

@@ -92,7 +92,7 @@ func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
 		if l.Domain != nil {
 			continue
 		}
-		globs := l.Guides[0].CodePaths()
+		globs := slices.Concat(l.Guides[0].CodePaths(), ownPaths(l.Guides[1:]...))
 		if files := c.filesIn(globs); len(globs) > 0 && len(files) > 0 {
 			languages = append(languages, Language{l, files})
 		}
@@ -100,17 +100,55 @@ func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
 	return languages
 }
 
-// otherLanguages returns the languages that none of the changed files is written in.
-func (c *Change) otherLanguages(in *corpus.Corpus) map[*corpus.Language]bool {
-	others := map[*corpus.Language]bool{}
+// otherLanguageDocuments returns the documents of the languages that none of the changed files is written in. It leaves
+// out a guide whose own paths match.
+func (c *Change) otherLanguageDocuments(in *corpus.Corpus) map[*corpus.Document]bool {
+	others := map[*corpus.Document]bool{}
 	for _, l := range in.Languages() {
+		var scope []string
 		if l.Domain != nil {
-			others[l] = len(c.filesIn(in.Scope(l.Domain))) == 0
+			scope = in.Scope(l.Domain)
 		} else {
-			others[l] = len(c.filesIn(l.Guides[0].CodePaths())) == 0
+			scope = l.Guides[0].CodePaths()
+		}
+		if len(c.filesIn(scope)) > 0 {
+			continue
+		}
+		if l.Domain != nil {
+			others[l.Domain.First] = true
+		}
+		for _, guide := range guidesOf(l) {
+			own := ownPaths(guide)
+			others[guide] = len(own) == 0 || len(c.filesIn(own)) == 0
 		}
 	}
 	return others
+}
+
+// withGuidePaths adds the own paths of the guides of a language, which may be nil, to the paths of its domain.
+func withGuidePaths(paths []string, l *corpus.Language) []string {
+	if l == nil || len(paths) == 0 { // without paths, it applies to all code
+		return paths
+	}
+	return slices.Concat(paths, ownPaths(guidesOf(l)...))
+}
+
+// guidesOf returns the documents of a language, except for its principles.
+func guidesOf(l *corpus.Language) []*corpus.Document {
+	if l.Domain == nil {
+		return l.Guides
+	}
+	return slices.Concat(l.Domain.Documents[1:], l.Guides)
+}
+
+// ownPaths returns the globs that some guides declare in their front matter.
+func ownPaths(guides ...*corpus.Document) (globs []string) {
+	for _, guide := range guides {
+		if len(guide.DeclaredPaths()) > 0 {
+			globs = append(globs, guide.CodePaths()...)
+		}
+	}
+	return globs
 }
 
 // reason returns a line that says why a change has the domain, or "" without a change. code formats a path.

@@ -11,7 +11,6 @@ import (
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/review/standards"
-	"atelier/internal/parse"
 )
 
 // Standards returns the CWE and OWASP entries that the rows of a violation cite, each once.
@@ -45,7 +44,7 @@ func (s *RuleSet) Explain(id string) string {
 	}
 	for _, p := range unique(principles) {
 		fmt.Fprintf(&b, "Breaches %s — %s\n", p.Name(), p.Title)
-		if lead := p.Lead().Text; lead != "" {
+		if lead := leadOf(p).Text; lead != "" {
 			fmt.Fprintf(&b, "  %s\n", plaintext.Wrap(lead, 2, "  "))
 		}
 		fmt.Fprintf(&b, "  %s\n\n", principleSource(p))
@@ -53,27 +52,32 @@ func (s *RuleSet) Explain(id string) string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// Search lists the violations and principles for a phrase, or for the id or title of a CWE or OWASP
-// entry. The best violation comes first. If nothing matches, Search returns "".
+// Search lists the violations and principles for some words in any order, or for the id or title of a CWE or OWASP
+// entry. The best violation comes first. If no violation has the words, it lists the sections that do. If nothing
+// matches, Search returns "".
 func (s *RuleSet) Search(query string) string {
+	const maxEntries, maxRelated = 8, 3
 	p := newPhrase(query)
 	if !plaintext.HasAlphanumeric(string(p)) {
 		return ""
 	}
+	describe := func(v *Violation) string { return v.ID + ": " + v.Text }
+	sections := p.sections(s.Corpus)
+	principles := principlesOfSections(sections)
 	found := p.violations(s)
-	principles := p.principles(s.Corpus)
-	if len(found) == 0 { // rows may describe the same thing in other words
-		found = violationsOfEach(principles, s.Violations)
-	} else {
-		var breached []*corpus.Principle
-		for _, v := range found {
-			breached = append(breached, v.Principles...)
-		}
-		principles = unique(append(breached, principles...))
+	if len(found) == 0 {
+		related := xslices.Map(violationsOfEach(principles, s.Violations), describe)
+		return firstOf(maxEntries, "Sections with these words", xslices.Map(sections, (*sectionMatch).String)) +
+			firstOf(maxRelated, "Violations of their principles, which don't have the words", related)
 	}
-	texts := xslices.Map(found, func(v *Violation) string { return v.ID + ": " + v.Text })
-	titles := xslices.Map(principles, func(p *corpus.Principle) string { return p.Name() + ": " + p.Title })
-	return firstOf("Violations", texts) + firstOf("Principles", titles)
+	var breached []*corpus.Principle
+	for _, v := range found {
+		breached = append(breached, v.Principles...)
+	}
+	titles := xslices.Map(unique(append(breached, principles...)), func(p *corpus.Principle) string {
+		return p.Name() + ": " + p.Title
+	})
+	return firstOf(maxEntries, "Violations", xslices.Map(found, describe)) + firstOf(maxEntries, "Principles", titles)
 }
 
 // A phrase is lowercase text with single spaces instead of hyphens.
@@ -101,13 +105,20 @@ func (p phrase) index(text string) int {
 	return -1
 }
 
+// hasWords reports whether a text has each word of the phrase, in any order.
+func (p phrase) hasWords(text string) bool {
+	isMissing := func(word string) bool { return phrase(word).index(text) < 0 }
+	return p != "" && !slices.ContainsFunc(strings.Fields(string(p)), isMissing)
+}
+
 var wordEnding = regexp.MustCompile(`^(s|es|ed|ing)?($|\W)`)
 
 func isWordByte(c byte) bool { return ('a' <= c && c <= 'z') || ('0' <= c && c <= '9') || c == '_' }
 
 // The parts of a row's score. Each outweighs all earlier ones together.
 const (
-	inText = 1 << iota
+	inAnyOrder = 1 << iota
+	inText
 	inID
 	beforeParentheses
 	startsText
@@ -141,6 +152,7 @@ func (p phrase) textScore(row *Violation) int {
 	add(beforeParentheses, at >= 0 && at < len(name))
 	add(startsText, at == 0)
 	add(equalsID, newPhrase(row.ID) == p)
+	add(inAnyOrder, score == 0 && p.hasWords(row.Text+" "+row.AntiPattern))
 	return score
 }
 
@@ -156,25 +168,6 @@ func (p phrase) violations(s *RuleSet) []*Violation {
 	slices.SortStableFunc(found, func(a, b *Violation) int {
 		return cmp.Or(scores[b]-scores[a], rows[b.ID]-rows[a.ID])
 	})
-	return found
-}
-
-// principles returns the principles whose sections mention the phrase, with the most mentions first.
-func (p phrase) principles(c *corpus.Corpus) []*corpus.Principle {
-	var found []*corpus.Principle
-	mentions := map[*corpus.Principle]int{}
-	for _, doc := range c.Documents {
-		for _, b := range doc.Blocks {
-			if doc.Domain != nil && p.index(b.Prose.Text) >= 0 {
-				for _, principle := range principlesAround(doc, b) {
-					found = append(found, principle)
-					mentions[principle]++
-				}
-			}
-		}
-	}
-	found = unique(found)
-	slices.SortStableFunc(found, func(a, b *corpus.Principle) int { return mentions[b] - mentions[a] })
 	return found
 }
 
@@ -199,35 +192,11 @@ func violationsOfEach(principles []*corpus.Principle, all []*Violation) []*Viola
 }
 
 // firstOf returns the first entries of a list below a heading, or "".
-func firstOf(heading string, entries []string) string {
+func firstOf(limit int, heading string, entries []string) string {
 	if len(entries) == 0 {
 		return ""
 	}
-	first := entries[:min(len(entries), 8)]
+	first := entries[:min(len(entries), limit)]
 	shown := xslices.Map(first, func(text string) string { return plaintext.Wrap(text, 2, "    ") })
 	return fmt.Sprintf("%s (%d of %d)\n  %s\n", heading, len(shown), len(entries), strings.Join(shown, "\n  "))
-}
-
-// principlesAround returns the principle whose statement contains a block. For other blocks, it
-// returns the principles that their heading cites.
-func principlesAround(doc *corpus.Document, b *parse.Block) []*corpus.Principle {
-	var defined []*corpus.Principle
-	if doc.Kind == corpus.KindFirstPrinciples {
-		defined = doc.Domain.Principles
-	}
-	for _, p := range defined {
-		if p.Section.Block == b || p.Statement.Contains(b.Span.Start) {
-			return []*corpus.Principle{p}
-		}
-	}
-	if b.Section == nil {
-		return nil
-	}
-	var out []*corpus.Principle
-	for _, m := range b.Section.Principles {
-		if ref := doc.Reference(m); ref != nil && ref.Principle != nil {
-			out = append(out, ref.Principle)
-		}
-	}
-	return unique(out)
 }

@@ -30,7 +30,10 @@ func TestSearch(t *testing.T) {
 	c := namedRows(t, map[string]string{"a": "| One (CWE-890) | P1 | one |\n| Two (CWE-89) | P1 | two |", "b": "| Three | P1 | three |"})
 	for query, want := range map[string]string{
 		"CWE-89": "Violations (1 of 1)\n  two:",
-		"first":  "Violations (3 of 3)\n  one: One (CWE-890)\n  three:", // only the principles have this word
+		"89 two": "Violations (1 of 1)\n  two:",
+		"first": "Sections with these words (2 of 2)\n" + // only the principles have this word
+			"  domains/a/first-principles.md:4: P1. One (a P1)\n  domains/b/first-principles.md:4: P1. One (b P1)\n" +
+			"Violations of their principles, which don't have the words (3 of 3)\n  one: One (CWE-890)\n  three:",
 	} {
 		if got := NewRuleSet(c).Search(query); !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %q, want %q", query, got, want)
@@ -38,5 +41,23 @@ func TestSearch(t *testing.T) {
 	}
 	if got := written(t, NewRuleSet(c).All(), "json"); !strings.Contains(got, "https://cwe.mitre.org/data/definitions/89.html") {
 		t.Errorf("the export has no link to CWE-89:\n%s", got)
+	}
+}
+
+func TestExactPhraseComesFirst(t *testing.T) {
+	rules := NewRuleSet(corpusOf(t, nil, map[string]string{
+		"domains/ovens/first-principles.md": "# Ovens\n\n### P1. Timed\n\nSet a timer.\n\n" +
+			"| Violation | Principle | Id |\n|---|---|---|\n| Door left open | P1 | a |\n| An open door | P1 | b |\n",
+		"domains/ovens/trays.md": "# Trays\n\n## Cooling (P1)\n\nA tray is hot.\n\nThe tray stays hot.\n\n" +
+			"## Apart\n\nHot.\n\nTray.\n\n## Gloves\n\nWear them\nfor a hot tray.\n",
+	}))
+	for query, want := range map[string]string{
+		"open door": "Violations (2 of 2)\n  b: An open door\n  a: Door left open\n",
+		"hot tray": "Sections with these words (2 of 2)\n" +
+			"  domains/ovens/trays.md:18: Gloves\n  domains/ovens/trays.md:5: Cooling (ovens P1)\n",
+	} {
+		if got := rules.Search(query); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %q, want %q", query, got, want)
+		}
 	}
 }

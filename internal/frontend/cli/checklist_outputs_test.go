@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"atelier/internal/base/plaintext"
 	"atelier/internal/corpus/corpustest"
 )
 
@@ -18,7 +19,7 @@ func TestEveryOutputHasEveryPrinciple(t *testing.T) {
 			"Bad:\n\n```go\n# not a heading\nopen()\n```"
 		principles = "# Bakery\n\n" +
 			"### P1. Loaves are Weighed\n\nWeigh each loaf twice. <!-- secret -->\n\n" +
-			"### P2. Queues are Short\n\nKeep each queue below its limit.\n\n" + table + "\n\n<!-- secret -->\n\n" +
+			"### P2. Queues are Short\n\nKeep each queue below its limit:\n\n" + table + "\n\n<!-- secret -->\n\n" +
 			"### P3. Ovens are Closed\n\nClose what you open.\n\n" + code + "\n\n" +
 			"### P4. Flour is Sifted\n\nSift before you mix.\n\n" +
 			"| Violation | Principle | Id |\n|---|---|---|\n| Lumpy dough <!-- secret --> | P4 | lumps |\n"
@@ -79,6 +80,10 @@ func TestEveryOutputHasEveryPrinciple(t *testing.T) {
 			if !strings.Contains(output.text, want) {
 				t.Errorf("%s lacks %q", name, want)
 			}
+		}
+		namesTable := strings.Contains(plaintext.OneLine(output.text), "its limit: (a table follows")
+		if !namesTable && !strings.Contains(output.text, table) {
+			t.Errorf("%s drops the table in silence", name)
 		}
 		if strings.Contains(output.text, "secret") {
 			t.Errorf("%s has a comment of the source", name)

@@ -27,8 +27,9 @@ violates it, and what depends on it. Read this before you change a principle.
 The name can be a principle (messaging P4), a core principle (C3), an id
 (D-062), an anti-pattern, a domain, or the path of a document.
 
-For the id of a violation, prints its text and its principle. For any other
-word, lists the principles and violations about it.`,
+For the id of a violation, prints its text and its principle. For other
+words, lists the violations that have them in any order. Otherwise, it
+lists the sections that have them.`,
 		Example: `  atelier explain link/dangling
   atelier explain messaging P4
   atelier explain D-062
