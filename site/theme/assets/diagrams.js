@@ -108,7 +108,7 @@
 
   // Mermaid keeps a label dark on a dark fill. A color that the author chose stays.
   function lightenLabelsOnDarkFills(drawing) {
-    for (const shape of drawing.querySelectorAll(".node > [style*='fill:']")) {
+    for (const shape of drawing.querySelectorAll(":is(.node, .cluster) > [style*='fill:']")) {
       const [red, green, blue, alpha = 1] = getComputedStyle(shape).fill.match(/[\d.]+/g) ?? [];
       const isDark = alpha >= 1 && 0.3 * red + 0.6 * green + 0.1 * blue < 110;
       if (!isDark) continue;
