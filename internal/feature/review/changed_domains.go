@@ -8,6 +8,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 )
@@ -92,7 +93,7 @@ func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
 		if l.Domain != nil {
 			continue
 		}
-		globs := slices.Concat(l.Guides[0].CodePaths(), ownPaths(l.Guides[1:]...))
+		globs := slices.Concat(scopeOf(in, l), ownPaths(l.Guides...))
 		if files := c.filesIn(globs); len(globs) > 0 && len(files) > 0 {
 			languages = append(languages, Language{l, files})
 		}
@@ -105,13 +106,7 @@ func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
 func (c *Change) otherLanguageDocuments(in *corpus.Corpus) map[*corpus.Document]bool {
 	others := map[*corpus.Document]bool{}
 	for _, l := range in.Languages() {
-		var scope []string
-		if l.Domain != nil {
-			scope = in.Scope(l.Domain)
-		} else {
-			scope = l.Guides[0].CodePaths()
-		}
-		if len(c.filesIn(scope)) > 0 {
+		if len(c.filesIn(scopeOf(in, l))) > 0 {
 			continue
 		}
 		if l.Domain != nil {
@@ -123,6 +118,19 @@ func (c *Change) otherLanguageDocuments(in *corpus.Corpus) map[*corpus.Document]
 		}
 	}
 	return others
+}
+
+// scopeOf returns the globs of the files that all documents of a language apply to. Only its principles or its own
+// page, such as languages/go.md, can replace the usual ones.
+func scopeOf(in *corpus.Corpus, l *corpus.Language) []string {
+	if l.Domain != nil {
+		return in.Scope(l.Domain)
+	}
+	name := path.Base(l.Guides[0].Path)
+	if source.TrimMarkdownExt(name) == l.Name || source.IndexName(name) != "" || l.Patterns == nil {
+		return l.Guides[0].CodePaths()
+	}
+	return l.Patterns
 }
 
 // withGuidePaths adds the own paths of the guides of a language, which may be nil, to the paths of its domain.

@@ -107,7 +107,7 @@ func (p phrase) index(text string) int {
 
 // hasWords reports whether a text has each word of the phrase, in any order.
 func (p phrase) hasWords(text string) bool {
-	isMissing := func(word string) bool { return phrase(word).index(text) < 0 }
+	isMissing := func(word string) bool { return phrase(strings.TrimRight(word, ",.?")).index(text) < 0 }
 	return p != "" && !slices.ContainsFunc(strings.Fields(string(p)), isMissing)
 }
 

@@ -29,8 +29,9 @@ func TestKnownNamesLeadToViolations(t *testing.T) {
 func TestSearch(t *testing.T) {
 	c := namedRows(t, map[string]string{"a": "| One (CWE-890) | P1 | one |\n| Two (CWE-89) | P1 | two |", "b": "| Three | P1 | three |"})
 	for query, want := range map[string]string{
-		"CWE-89": "Violations (1 of 1)\n  two:",
-		"89 two": "Violations (1 of 1)\n  two:",
+		"CWE-89":    "Violations (1 of 1)\n  two:",
+		"two, cwe?": "Violations (1 of 1)\n  two:",
+		"89 two":    "Violations (1 of 1)\n  two:",
 		"first": "Sections with these words (2 of 2)\n" + // only the principles have this word
 			"  domains/a/first-principles.md:4: P1. One (a P1)\n  domains/b/first-principles.md:4: P1. One (b P1)\n" +
 			"Violations of their principles, which don't have the words (3 of 3)\n  one: One (CWE-890)\n  three:",
