@@ -101,34 +101,29 @@ var both = []view{views[0], views[2]}
 func TestAxe(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
-	type place struct {
-		site *built
-		page string
-	}
-	var places []place
-	for _, p := range odd(t).sample() {
-		places = append(places, place{odd(t), p})
-	}
-	places = append(places, place{own(t), own(t).document(false)})
-	in := both
-	if everyPage {
-		places, in = nil, views
-		for _, b := range []*built{odd(t), own(t)} {
-			for _, p := range b.pages {
-				places = append(places, place{b, p})
+	// Each site has its own tab, because a page may request its fonts again at any time until the next page loads.
+	for name, c := range map[string]struct {
+		*built
+		sample []string
+	}{
+		"odd": {odd(t), odd(t).sample()},
+		"own": {own(t), []string{own(t).document(false)}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			pages, in := c.sample, both
+			if everyPage {
+				pages, in = c.pages, views
 			}
-		}
-	}
-	b := openInspected(t, nil, wide)
-	servers := map[*built]*server{odd(t): hostFiles(t, still(odd(t).files)), own(t): hostFiles(t, still(own(t).files))}
-	for _, p := range places {
-		b.site = servers[p.site]
-		b.look(wide)
-		b.visit(p.page)
-		b.inspect(p.page, in...)
-		if p.page != "search.html" {
-			b.saysWhatIsWritten(p.site, p.page)
-		}
+			b := openInspected(t, hostFiles(t, still(c.files)), wide)
+			for _, p := range pages {
+				b.look(wide)
+				b.visit(p)
+				b.inspect(p, in...)
+				if p != "search.html" {
+					b.saysWhatIsWritten(c.built, p)
+				}
+			}
+		})
 	}
 }
 
