@@ -93,7 +93,7 @@ func cleanEnv(programs string) []string {
 	var env []string
 	for _, entry := range os.Environ() {
 		name, _, _ := strings.Cut(entry, "_")
-		if name != "GIT" && name != "GITHUB" && name != "GITEA" && name != "ATELIER" {
+		if name != "GITHUB" && name != "GITEA" && name != "ATELIER" {
 			env = append(env, entry)
 		}
 	}
@@ -121,10 +121,10 @@ func (s *server) run(t *testing.T, dir string, args ...string) string {
 	return string(output)
 }
 
-// git runs git without the settings of the person who runs the test.
+// git runs git as the owner of the repositories.
 func (s *server) git(t *testing.T, dir string, args ...string) string {
 	t.Helper()
-	git := []string{"env", "GIT_CONFIG_GLOBAL=/dev/null", "git", "-c", "user.name=Owner", "-c", "user.email=owner@example.org"}
+	git := []string{"git", "-c", "user.name=Owner", "-c", "user.email=owner@example.org"}
 	return strings.TrimSpace(s.run(t, dir, append(git, args...)...))
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"atelier/internal/base/git/gittest"
 	"atelier/internal/feature/scaffold"
 )
 
@@ -42,7 +43,7 @@ func TestJobBuildsThePinnedCommit(t *testing.T) {
 	run := func(script string, env ...string) (string, error) {
 		shell := exec.Command("sh", "-ec", script)
 		shell.Dir = home
-		shell.Env = append([]string{"PATH=" + home + "/bin:" + os.Getenv("PATH"), "HOME=" + home, "TMPDIR=" + home}, env...)
+		shell.Env = append([]string{"PATH=" + home + "/bin:" + os.Getenv("PATH"), "HOME=" + home, gittest.NoSystemSettings, "TMPDIR=" + home}, env...)
 		output, err := shell.CombinedOutput()
 		return strings.TrimSpace(string(output)), err
 	}
@@ -64,7 +65,7 @@ func TestJobBuildsThePinnedCommit(t *testing.T) {
 		t.Cleanup(server.Close)
 		return server.URL
 	}
-	backend := &cgi.Handler{Path: git, Args: []string{"http-backend"}, Env: []string{"GIT_PROJECT_ROOT=" + home, "GIT_HTTP_EXPORT_ALL=1"}}
+	backend := &cgi.Handler{Path: git, Args: []string{"http-backend"}, Env: []string{"GIT_PROJECT_ROOT=" + home, "GIT_HTTP_EXPORT_ALL=1", gittest.NoSystemSettings}}
 	public := serve(backend.ServeHTTP)
 	private := serve(func(w http.ResponseWriter, r *http.Request) {
 		if _, password, _ := r.BasicAuth(); password == "s3cret" {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"atelier/internal/base/git/gittest"
 	"atelier/internal/feature/scaffold"
 )
 
@@ -176,7 +177,7 @@ func TestOnlyTheProgramStartsTestsAfterTheSwap(t *testing.T) {
 	shell := exec.Command("bash", "-ec", swapAndChange, "changes",
 		"domains/tools/a.md", "atelier.yaml", "docs/a.md", "go.work", "internal/a.go")
 	shell.Dir = t.TempDir()
-	shell.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + shell.Dir, "PROJECT=" + root, "STEP=" + changes.Run}
+	shell.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + shell.Dir, gittest.NoSystemSettings, "PROJECT=" + root, "STEP=" + changes.Run}
 	output, err := shell.CombinedOutput()
 	const want = `bundled tests=true
 swap tests=true

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"atelier/internal/base/git/gittest"
 )
 
 // docStep matches what a page of the documentation tells its reader to do: write a
@@ -111,7 +113,7 @@ func (r *docReader) run(terminal string) {
 		shell := exec.Command("sh", "-c", command)
 		shell.Dir = r.dir
 		shell.Env = []string{
-			"PATH=" + os.Getenv("PATH"), "HOME=" + r.home,
+			"PATH=" + os.Getenv("PATH"), "HOME=" + r.home, gittest.NoSystemSettings,
 			"GIT_AUTHOR_NAME=a", "GIT_AUTHOR_EMAIL=a@example.org", "GIT_COMMITTER_NAME=a", "GIT_COMMITTER_EMAIL=a@example.org",
 		}
 		output, err := shell.CombinedOutput()

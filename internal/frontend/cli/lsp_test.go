@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/tools/txtar"
 
+	"atelier/internal/base/git/gittest"
 	"atelier/internal/corpus/corpustest"
 )
 
@@ -45,7 +46,7 @@ func TestNeovim(t *testing.T) {
 		{"atelier", "check"},
 	} {
 		command := exec.CommandContext(t.Context(), args[0], args[1:]...)
-		command.Dir, command.Env = filepath.Join(home, "corpus"), []string{"HOME=" + home, "PATH=" + os.Getenv("PATH")}
+		command.Dir, command.Env = filepath.Join(home, "corpus"), []string{"HOME=" + home, gittest.NoSystemSettings, "PATH=" + os.Getenv("PATH")}
 		if output, err := command.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", args[0], err, output)
 		}
