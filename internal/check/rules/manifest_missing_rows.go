@@ -53,7 +53,9 @@ func manifestUnlistedDocument(p *check.Pass) {
 		}
 		if edit, ok := rows.insert(c, missing); ok {
 			found.Fix = &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}, AddsLines: true}
-			hidesPhase := c.HasRoadmap() && strings.Contains(edit.Text, "| "+corpus.NoPhase+" |")
+			isInherited := d.Kind == corpus.KindDerived && c.IsNewWork(d) && c.IsFinished(c.DateOf(d.Path)) &&
+				c.DateOf(d.Path) == c.DateOf(d.Domain.First.Path)
+			hidesPhase := isInherited || (c.HasRoadmap() && strings.Contains(edit.Text, "| "+corpus.NoPhase+" |"))
 			if !hidesPhase { // that cell would outrank the phase that plans the document
 				found.Snippet = xslices.Map(strings.Split(edit.Text, "\n")[1:], plaintext.SafeLine)
 			}
