@@ -207,6 +207,7 @@ func TestRanking(t *testing.T) {
 			general(search.Unit{Topic: "p1", Body: "lease"}),
 		}, "lease"},
 		{"a title with only the same stem", "cors", []page{general(search.Unit{Title: "Core"}), general(search.Unit{Title: "CORS Rules", Body: "cors"})}, "cors"},
+		{"the plural of a title", "ovens", []page{general(search.Unit{Title: "Hot Ovens", Body: "ovens"}), general(search.Unit{Title: "Oven"})}, ""},
 		{"compound in the query", "timezones", []page{body("time"), body("time zone")}, "time zone"},
 		{"linking s", "Sicherheitsregel", []page{body("Regel zur Sicherheit")}, "Regel Sicherheit"},
 		{"compound in the text", "lock file", []page{body("lock"), body("file"), body("lockfile")}, "lockfile"},

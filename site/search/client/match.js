@@ -147,7 +147,7 @@ async function matchCompound(word, matches) {
 }
 
 // matchTerm matches one term of a query. Its forms are the words to highlight. It is literal if it needs no synonym.
-// Its pages are those that have the word as it was typed.
+// Its pages are those that have the word as it was typed, or its singular.
 async function matchTerm(word, alone) {
   const matches = await matchWord(word, alone),
     variants = variantsOf(word);
@@ -158,7 +158,8 @@ async function matchTerm(word, alone) {
   for (const spelling of [word, ...variants]) {
     for (const other of await matchSynonyms([spelling])) merge(matches, other, literal ? matching.synonym : 1);
   }
-  const pages = new Set((await postingsOf(word)).map((posting) => posting.unit.page));
+  const postings = await Promise.all(unique([word, word.replace(/(...)s$/, "$1")]).map(postingsOf));
+  const pages = new Set(postings.flat().map((posting) => posting.unit.page));
   return { word, forms, matches, pages, literal, stopWord: dir.stopWords.has(word) };
 }
 
