@@ -384,3 +384,11 @@ func DocumentPath(text string) string {
 	}
 	return text + ".md"
 }
+
+// ReadableManifest returns the manifest if it lists a document or has a table for them, or else nil.
+func (c *Corpus) ReadableManifest() *Manifest {
+	if m := c.Manifest; m != nil && len(m.Rows)+len(m.Tables) > 0 {
+		return m
+	}
+	return nil
+}

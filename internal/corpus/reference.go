@@ -1,6 +1,8 @@
 package corpus
 
 import (
+	"strings"
+
 	"atelier/internal/base/source"
 	"atelier/internal/parse"
 )
@@ -188,4 +190,43 @@ func (r *Reference) DefiningDocument() *Document {
 func (r *Reference) definesAntiPattern() bool {
 	return r.AntiPattern != nil && r.From == r.AntiPattern.Document && r.AntiPattern.Row != nil &&
 		r.Mention != nil && len(r.AntiPattern.Cells) > 0 && r.Mention.Block == r.AntiPattern.Cells[0]
+}
+
+// PathSpan returns the path of a reference, without a fragment or a number after it.
+func (r *Reference) PathSpan() source.Span {
+	if m := r.Mention; m != nil {
+		return m.Block.Prose.Span(m.Start, m.Start+len(m.Path))
+	}
+	at := r.hashAt()
+	raw := strings.TrimSuffix(r.From.File.Slice(source.Span{Start: r.Link.Span.Start, End: at}), "\\")
+	if raw == "" {
+		return r.Link.Span
+	}
+	return source.Span{Start: r.Link.Span.Start, End: r.Link.Span.Start + len(raw)}
+}
+
+// FragmentSpan returns the fragment of a reference without its "#".
+func (r *Reference) FragmentSpan() source.Span {
+	if m := r.Mention; m != nil {
+		start := m.Start + len(m.Path) + 1
+		return m.Block.Prose.Span(start, start+len(m.Fragment()))
+	}
+	at := r.hashAt()
+	if at == r.Link.Span.End {
+		return r.Link.Span
+	}
+	return source.Span{Start: at + 1, End: r.Link.Span.End}
+}
+
+// hashAt returns the offset of the "#" in a link's destination, or the destination's end.
+// It skips entities such as &#35;.
+func (r *Reference) hashAt() int {
+	span := r.Link.Span
+	text := r.From.File.Text
+	for i := span.Start; i < span.End; i++ {
+		if text[i] == '#' && (i == span.Start || text[i-1] != '&') {
+			return i
+		}
+	}
+	return span.End
 }

@@ -23,7 +23,7 @@ func (s *Snapshot) AddToManifest(
 		return nil, "", err
 	}
 	d := after.corpus.Document(name)
-	m := rules.ReadableManifest(after.corpus)
+	m := after.corpus.ReadableManifest()
 	if d == nil || d.Row != nil || m == nil {
 		return changes, "", nil
 	}

@@ -5,7 +5,6 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/check"
-	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 	"atelier/site/routes"
@@ -60,7 +59,7 @@ func movedDocument(p *check.Pass, clash routes.Clash) {
 
 // movedFile reports a file at the first link to it.
 func movedFile(p *check.Pass, clash routes.Clash, link *corpus.Reference) {
-	p.Report(diag.At(link.From.File, rules.PathSpan(link), clash.File).
+	p.Report(diag.At(link.From.File, link.PathSpan(), clash.File).
 		Help("rename the file so that its URL can match its path").
 		Say("the file “%s” is published at “%s”, because its own path is already used by %s",
 			clash.File, clash.Got, clash.By))

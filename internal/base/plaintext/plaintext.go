@@ -94,3 +94,17 @@ func ShellWord(text string) string {
 	}
 	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
+
+// Quote quotes a text for a message. It cuts a long text at the end of a word.
+func Quote(text string) string {
+	const longest = 80                                // characters
+	text = OneLine(text[:min(len(text), 16*longest)]) // a hostile text may be quoted thousands of times
+	if utf8.RuneCountInString(text) > longest {
+		text = string([]rune(text)[:longest])
+		if i := strings.LastIndexByte(text, ' '); i > 0 {
+			text = text[:i]
+		}
+		text += " …"
+	}
+	return "“" + text + "”"
+}

@@ -238,3 +238,12 @@ func (f *File) Offset(line, column int) int {
 	}
 	return span.End
 }
+
+// Narrow reduces a span to the first occurrence of a text, if there is one.
+func (f *File) Narrow(within Span, text string) Span {
+	at := strings.Index(f.Slice(within), text)
+	if text == "" || at < 0 {
+		return within
+	}
+	return Span{Start: within.Start + at, End: within.Start + at + len(text)}
+}

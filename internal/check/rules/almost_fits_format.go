@@ -7,6 +7,7 @@ import (
 
 	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
@@ -57,7 +58,8 @@ func formatUnreadText(p *check.Pass, d *corpus.Document) {
 	for _, start := range d.UnclosedHTML {
 		if p.Corpus.IsStrict(d.Path) {
 			p.Report(diag.At(d.File, start, "").Help("add its closing tag, or put it in backticks").
-				Say("%s starts HTML that never ends, so the text after it isn't read", InQuotes(d.File.Slice(start))))
+				Say("%s starts HTML that never ends, so the text after it isn't read",
+					plaintext.Quote(d.File.Slice(start))))
 		}
 	}
 	fromSchema(p, d)
@@ -186,7 +188,8 @@ func looksLikeDefinition(heading *parse.Block, numbered bool, text *parse.Block,
 
 func unreadDefinition(d *corpus.Document, heading *parse.Block, defs []*parse.Definition) *diag.Diagnostic {
 	found := diag.At(d.File, restOfLine(d.File, heading.Span.Start), heading.Prose.Text).About(d.Path)
-	found.Say("%s looks like a principle, but atelier doesn't read it as one", InQuotes(d.File.Slice(found.Span)))
+	found.Say("%s looks like a principle, but atelier doesn't read it as one",
+		plaintext.Quote(d.File.Slice(found.Span)))
 	if len(defs) == 0 {
 		return found.Help("move it to %s, or reword the heading", d.Domain.First.Path)
 	}
@@ -292,9 +295,9 @@ func unreadRegisterRows(p *check.Pass, t *corpus.Table) {
 	}
 	for _, row := range t.Rows {
 		if text := row.Cells[0].Prose.Text; !hasID(row) && nearID.MatchString(text) {
-			p.Report(diag.At(t.Document.File, CellSpan(row.Cells[0]), text).
+			p.Report(diag.At(t.Document.File, row.Cells[0].CellSpan(), text).
 				About(t.Document.Path).
-				Say("%s looks like an id, but atelier doesn't read it as one", InQuotes(text)).
+				Say("%s looks like an id, but atelier doesn't read it as one", plaintext.Quote(text)).
 				Help("use capital letters, a hyphen, and a number, such as “D-062”"))
 		}
 	}

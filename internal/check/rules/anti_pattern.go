@@ -17,7 +17,7 @@ import (
 func antiPatternUndefined(p *check.Pass, d *corpus.Document) {
 	for _, ref := range d.References {
 		if ref.Kind == corpus.ToAntiPattern && ref.Status == corpus.Dangling && !ref.Generated {
-			p.Report(PlannedFor(registeringPhase(p.Corpus, d), undefinedAntiPattern(p.Corpus, ref)))
+			p.Report(check.PlannedFor(registeringPhase(p.Corpus, d), undefinedAntiPattern(p.Corpus, ref)))
 		}
 	}
 }

@@ -75,11 +75,11 @@ func compareDomainPhases(p *check.Pass, m *corpus.Manifest) {
 		base := d.Domain.First.Row
 		date := p.Corpus.DateOf(d.Path)
 		if base.Dated() && date.Source == corpus.FromManifest && date.Since.Before(p.Corpus.DateOf(base.Path).Since) {
-			found := diag.At(m.Document.File, CellSpan(d.Row.SinceCell), d.Path).
+			found := diag.At(m.Document.File, d.Row.SinceCell.CellSpan(), d.Path).
 				Say("%s is listed as older than the principles that it derives from", d.Path).
 				Help("correct one of the phases; if the guide moved here, record its date "+
 					"in a table “| Written in | Document |”").
-				See(m.Document.File, CellSpan(base.SinceCell), "the phase of the principles")
+				See(m.Document.File, base.SinceCell.CellSpan(), "the phase of the principles")
 			found.Group = base.Path
 			p.Report(found)
 		}
@@ -119,7 +119,7 @@ func compareAcknowledgements(p *check.Pass, m *corpus.Manifest) {
 		unknown := slices.IndexFunc(ends[:], func(name string) bool {
 			return m.RowOf(name) == nil && p.Corpus.Document(name) == nil && !p.Corpus.Plans(name)
 		})
-		found := diag.At(m.Document.File, CellSpan(a.Cells[0]), a.From+" "+a.To)
+		found := diag.At(m.Document.File, a.Cells[0].CellSpan(), a.From+" "+a.To)
 		switch {
 		case unknown >= 0:
 			p.Report(found.About(ends[unknown]).
@@ -139,7 +139,7 @@ func compareAcknowledgements(p *check.Pass, m *corpus.Manifest) {
 // with the status of its decision.
 func compareAcknowledgement(c *corpus.Corpus, a *corpus.Acknowledgement) *diag.Diagnostic {
 	if from := c.Document(a.From); from != nil && c.DirectionOf(from, a.To) == corpus.Forward {
-		found := diag.At(c.Manifest.Document.File, CellSpan(a.Cells[0]), a.From+" "+a.To)
+		found := diag.At(c.Manifest.Document.File, a.Cells[0].CellSpan(), a.From+" "+a.To)
 		seeDate(found, "the target", c.DateOf(a.To))
 		seeDate(found, "the source", c.DateOf(a.From))
 		found.Severity = diag.Warning
@@ -151,9 +151,9 @@ func compareAcknowledgement(c *corpus.Corpus, a *corpus.Acknowledgement) *diag.D
 		return nil
 	}
 	if len(cell.Mentions) == 0 {
-		found := diag.At(c.Manifest.Document.File, CellSpan(cell), cell.Prose.Text)
+		found := diag.At(c.Manifest.Document.File, cell.CellSpan(), cell.Prose.Text)
 		found.Severity = diag.Warning
-		return found.Say("%s isn't a decision in a register", InQuotes(cell.Prose.Text)).
+		return found.Say("%s isn't a decision in a register", plaintext.Quote(cell.Prose.Text)).
 			Help("record the decision, and enter its id")
 	}
 	id := cell.Mentions[0]

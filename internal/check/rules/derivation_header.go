@@ -31,7 +31,7 @@ func principleInHeader(ref *corpus.Reference) bool {
 
 func missingHeader(d *corpus.Document) *diag.Diagnostic {
 	first := d.Domain.First
-	found := diag.At(d.File, TitleSpan(d), d.Path).
+	found := diag.At(d.File, d.TitleOrStart(), d.Path).
 		About(d.Path).
 		Say("the document has no derivation header").
 		Help("put “> Derives from `%s`. Applies …” directly below the title", first.Path).

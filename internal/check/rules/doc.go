@@ -1,7 +1,6 @@
-// Package rules contains the rules for the format and for links. It exports the helpers that the rules
-// of features need too.
+// Package rules contains the rules for the format and for links. Features don't import it.
 //
-// catalog.go lists each rule under its tier, with its name, severity, and function. The folder doc has the
+// catalog.go lists each rule under its tier, with its name, severity, and function. docs/rules has the
 // page of each rule, and testdata has its test cases. A function usually has the name of its rule:
 // manifestMissing checks manifest/missing. The rule's page says what it flags and why, so most of these
 // functions have no comment.

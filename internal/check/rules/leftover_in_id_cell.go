@@ -123,7 +123,7 @@ func leftover(d *corpus.Document, b *parse.Block, kind corpus.Type) *diag.Diagno
 	for _, at := range listWord.FindAllIndex(bytes.TrimRight(rest, " ,()"), -1) {
 		if word := string(rest[at[0]:at[1]]); !connectives[word] {
 			return diag.At(d.File, b.Prose.Span(at[0], at[1]), word).
-				Say("atelier skips %s in %s", InQuotes(word), InQuotes(b.Prose.Text)).
+				Say("atelier skips %s in %s", plaintext.Quote(word), plaintext.Quote(b.Prose.Text)).
 				Help("%s, and put remarks in parentheses", idColumnHelp[kind])
 		}
 	}

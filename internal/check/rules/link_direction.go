@@ -43,7 +43,7 @@ func backLink(p *check.Pass, x corpus.Crossing) *diag.Diagnostic {
 		helpAcknowledge(p, d, remedy, x)
 	}
 	if x.Path != to && x.Status != corpus.External {
-		d.Message += "; " + InQuotes(x.Text) + " belongs to that document"
+		d.Message += "; " + plaintext.Quote(x.Text) + " belongs to that document"
 	}
 	// Without a place, the text of the paragraph would identify the link, and removing its neighbor would make it new.
 	d.Covers(d.File, d.Span, to, d.Message)
@@ -72,7 +72,7 @@ func inheritsOldDate(p *check.Pass, d *corpus.Document) bool {
 // helpAcknowledge sets a help that offers a remedy, and the table that acknowledges some links instead.
 func helpAcknowledge(p *check.Pass, d *diag.Diagnostic, remedy string, links ...corpus.Crossing) {
 	d.Help("%s. To allow a link, add this table to %s, with your reason", remedy, p.Config.FormerNamesFile())
-	isOld := func(x corpus.Crossing) bool { return !MayAcknowledge(p, x.From) }
+	isOld := func(x corpus.Crossing) bool { return !p.MayAcknowledge(x.From) }
 	if slices.ContainsFunc(links, isOld) {
 		d.MayWeaken()
 	} else {
@@ -83,19 +83,6 @@ func helpAcknowledge(p *check.Pass, d *diag.Diagnostic, remedy string, links ...
 		row := fmt.Sprintf("| `%s` | `%s` | |", x.From.Path, x.OwnerPath)
 		d.Snippet = append(d.Snippet, plaintext.SafeLine(row))
 	}
-}
-
-// MayAcknowledge reports whether a change may acknowledge the links of a document without an administrator. The
-// document must be new, and date from work that is unfinished in the base. Without a base, any document of the
-// current milestone may be new.
-func MayAcknowledge(p *check.Pass, d *corpus.Document) bool {
-	if p.Base == nil {
-		return d.Domain != nil && p.Corpus.IsNewWork(d)
-	}
-	before := p.Base.Corpus
-	date := p.Corpus.DateOf(d.Path)
-	isNew := p.Base.Document(d.Path) == nil
-	return isNew && before.HasRoadmap() && date.Source != corpus.Undated && !before.IsFinished(date)
 }
 
 // seeDate adds the place that a document's date comes from.
@@ -119,10 +106,10 @@ func seeLostSince(c *corpus.Corpus, found *diag.Diagnostic, links ...corpus.Cros
 			}
 			switch row := cmp.Or(d.Row, d.Domain.First.Row); {
 			case row != nil && hasInvalidSince(c, row):
-				found.See(c.Manifest.Document.File, CellSpan(row.SinceCell), "this cell has no valid date")
+				found.See(c.Manifest.Document.File, row.SinceCell.CellSpan(), "this cell has no valid date")
 				return
-			case row.Dated() && IsUnlisted(c, d):
-				found.See(d.File, TitleSpan(d), "the manifest doesn't list this document, so it has no “Since”")
+			case row.Dated() && isUnlisted(c, d):
+				found.See(d.File, d.TitleOrStart(), "the manifest doesn't list this document, so it has no “Since”")
 				return
 			}
 		}
@@ -177,7 +164,7 @@ func mutualLinks(p *check.Pass) {
 		}
 		found := diag.At(there[0].From.File, there[0].Span, pair.to).About(c.Config.Manifest).
 			Say("“%s” and “%s” link to each other", pair.from, pair.to).
-			See(back[0].From.File, back[0].Span, "the first link from "+InQuotes(pair.to))
+			See(back[0].From.File, back[0].Span, "the first link from "+plaintext.Quote(pair.to))
 		for _, x := range slices.Concat(there, back) {
 			message := fmt.Sprintf("%s, here to “%s”", found.Message, x.OwnerPath)
 			found.Covers(x.From.File, x.Span, x.OwnerPath, message)

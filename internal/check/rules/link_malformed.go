@@ -7,6 +7,7 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/fuzzy"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
@@ -27,7 +28,7 @@ func linkMalformed(p *check.Pass, d *corpus.Document) {
 		isEmpty := l.Destination == "" && l.Definition == nil && l.Kind != parse.AutoLink
 		if isEmpty && !l.Generated {
 			text := d.File.Slice(l.Whole)
-			p.Report(diag.At(d.File, l.Whole, text).Say("the link %s has no destination", InQuotes(text)).
+			p.Report(diag.At(d.File, l.Whole, text).Say("the link %s has no destination", plaintext.Quote(text)).
 				Help("add a URL or a path between the parentheses, or remove the link"))
 		}
 	}

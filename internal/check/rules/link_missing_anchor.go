@@ -53,11 +53,11 @@ func missingAnchor(ref *corpus.Reference) *diag.Diagnostic {
 		}
 	}
 	if ref.Target == nil && source.IsMarkdown(ref.Path) {
-		return diag.At(ref.From.File, fragmentSpan(ref), ref.Path+"#"+ref.Anchor).Help("link to an existing heading").
+		return diag.At(ref.From.File, ref.FragmentSpan(), ref.Path+"#"+ref.Anchor).Help("link to an existing heading").
 			Say("“%s” has no anchor “#%s”", ref.Path, ref.Anchor)
 	}
 	if ref.Target == nil {
-		return diag.At(ref.From.File, fragmentSpan(ref), ref.Path+"#"+ref.Anchor).
+		return diag.At(ref.From.File, ref.FragmentSpan(), ref.Path+"#"+ref.Anchor).
 			Help("link to the document that has the heading").
 			Say("the folder “%s” has no README, so it has no anchor “#%s”", ref.Path, ref.Anchor)
 	}
@@ -116,7 +116,7 @@ func missingFragment(ref *corpus.Reference) *diag.Diagnostic {
 	if ref.Target != ref.From {
 		target = fmt.Sprintf("“%s”", ref.Target.Path)
 	}
-	d := diag.At(ref.From.File, fragmentSpan(ref), ref.Target.Path+"#"+ref.Anchor).
+	d := diag.At(ref.From.File, ref.FragmentSpan(), ref.Target.Path+"#"+ref.Anchor).
 		Say("%s has no anchor “#%s”", target, ref.Anchor).Help("link to an existing heading")
 	return d.With(relatedTitle(ref.Target, "the document")).IfShown(func(d *diag.Diagnostic) {
 		right := cmp.Or(ref.Suggestion(), retitledAnchor(ref))

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -75,7 +76,7 @@ func danglingLink(c *corpus.Corpus, ref *corpus.Reference, mayBePlan bool) *diag
 	case ref.Link == nil:
 		d.Say("there is no document “%s”", written)
 	case strings.HasPrefix(ref.Link.Destination, "[") && strings.Contains(ref.Link.Destination, "]("):
-		return d.Say("the URL of this link is itself a link: %s", InQuotes(ref.Link.Destination)).
+		return d.Say("the URL of this link is itself a link: %s", plaintext.Quote(ref.Link.Destination)).
 			Help("put only the URL in the parentheses")
 	case written != ref.Path:
 		d.Say("“%s” points to “%s”, which doesn't exist", written, ref.Path)
@@ -185,7 +186,7 @@ func wrongCasePath(c *corpus.Corpus, ref *corpus.Reference) *diag.Diagnostic {
 }
 
 func wrongCaseAnchor(ref *corpus.Reference) *diag.Diagnostic {
-	d := diag.At(ref.From.File, fragmentSpan(ref), writtenPath(ref)+"#"+ref.Anchor).
+	d := diag.At(ref.From.File, ref.FragmentSpan(), writtenPath(ref)+"#"+ref.Anchor).
 		Say("the anchor in “%s” is “#%s”, not “#%s”", ref.Target.Path, ref.Correction, ref.Anchor).
 		Help("match the anchor's capitalization, because anchors are case-sensitive")
 	d.Severity = diag.Warning
@@ -215,7 +216,7 @@ func cited(c *corpus.Corpus, d *corpus.Document, report func(*corpus.Reference))
 
 // atPath starts a finding at the path of a reference. It is an info if the link may work.
 func atPath(ref *corpus.Reference) *diag.Diagnostic {
-	return diag.At(ref.From.File, PathSpan(ref), writtenPath(ref)).InfoIf(ref.Unverifiable)
+	return diag.At(ref.From.File, ref.PathSpan(), writtenPath(ref)).InfoIf(ref.Unverifiable)
 }
 
 // lists reports whether a path is in a table of paths in the manifest, or among the roadmap's deliverables.
@@ -232,45 +233,6 @@ func lists(c *corpus.Corpus, ref *corpus.Reference) bool {
 			strings.Contains(strings.ToLower(b.Table.Header[b.Column].Prose.Text), "deliverables")
 	}
 	return false
-}
-
-// PathSpan returns the path of a reference, without a fragment or a number after it.
-func PathSpan(ref *corpus.Reference) source.Span {
-	if m := ref.Mention; m != nil {
-		return m.Block.Prose.Span(m.Start, m.Start+len(m.Path))
-	}
-	at := hashAt(ref)
-	raw := strings.TrimSuffix(ref.From.File.Slice(source.Span{Start: ref.Link.Span.Start, End: at}), "\\")
-	if raw == "" {
-		return ref.Link.Span
-	}
-	return source.Span{Start: ref.Link.Span.Start, End: ref.Link.Span.Start + len(raw)}
-}
-
-// fragmentSpan returns the fragment of a reference without its "#".
-func fragmentSpan(ref *corpus.Reference) source.Span {
-	if m := ref.Mention; m != nil {
-		start := m.Start + len(m.Path) + 1
-		return m.Block.Prose.Span(start, start+len(m.Fragment()))
-	}
-	at := hashAt(ref)
-	if at == ref.Link.Span.End {
-		return ref.Link.Span
-	}
-	return source.Span{Start: at + 1, End: ref.Link.Span.End}
-}
-
-// hashAt returns the offset of the "#" in a link's destination, or the destination's end.
-// It skips entities such as &#35;.
-func hashAt(ref *corpus.Reference) int {
-	span := ref.Link.Span
-	text := ref.From.File.Text
-	for i := span.Start; i < span.End; i++ {
-		if text[i] == '#' && (i == span.Start || text[i-1] != '&') {
-			return i
-		}
-	}
-	return span.End
 }
 
 // writtenPath returns the path of a reference as a reader sees it.

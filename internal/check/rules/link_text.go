@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -22,7 +23,7 @@ func linkTextMismatch(p *check.Pass, d *corpus.Document) {
 			text := b.Prose.Text[in.Start:in.End]
 			if opened := otherTarget(text, shownBy(d, b, in), link); opened != "" {
 				p.Report(diag.At(d.File, b.Prose.Span(in.Start, in.End), text).
-					Say("this link shows %s, but opens %s", InQuotes(text), opened).
+					Say("this link shows %s, but opens %s", plaintext.Quote(text), opened).
 					Help("correct either the text or the target of the link"))
 			}
 		}
@@ -54,7 +55,7 @@ func otherTarget(text string, shown, link *corpus.Reference) string {
 	case shown == nil:
 		def := definitionAt(target, link.Anchor)
 		if def != nil && !strings.EqualFold(text, def.Title) && definesTitle(target, text) {
-			return def.ID + " " + InQuotes(def.Title)
+			return def.ID + " " + plaintext.Quote(def.Title)
 		}
 		isFileName := path.Ext(text) == ".md" && !strings.ContainsAny(text, " /")
 		differs = isFileName && target != link.From && !strings.EqualFold(text, path.Base(target.Path))

@@ -8,27 +8,10 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
-	"atelier/internal/base/source"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
-
-// ReadableManifest returns the manifest if it lists a document or has a table for them, or else nil.
-func ReadableManifest(c *corpus.Corpus) *corpus.Manifest {
-	if m := c.Manifest; m != nil && len(m.Rows)+len(m.Tables) > 0 {
-		return m
-	}
-	return nil
-}
-
-// TitleSpan returns the title of a document, or the place for it.
-func TitleSpan(d *corpus.Document) source.Span {
-	if d.Title != "" {
-		return d.TitleSpan
-	}
-	return point(d.Front.Span.End)
-}
 
 // cellMarkdown formats a document's title for a table cell. It drops links, comments, and
 // tags, because they would mean something else in another file.
@@ -42,7 +25,7 @@ func cellMarkdown(d *corpus.Document) string {
 
 func manifestFrontMatterMismatch(p *check.Pass, row *corpus.ManifestRow, d *corpus.Document) {
 	since := d.Front.Since
-	if since.Text != "" && row.SinceCell != nil && !SameSince(since.Text, row.SinceText) {
+	if since.Text != "" && row.SinceCell != nil && !sameSince(since.Text, row.SinceText) {
 		p.Report(frontMatterMismatch(p.Corpus.Manifest, d, "since", since, row.SinceText, row.SinceCell))
 	}
 	// Any other status in the manifest is wrong, because the document exists.
@@ -52,8 +35,8 @@ func manifestFrontMatterMismatch(p *check.Pass, row *corpus.ManifestRow, d *corp
 	}
 }
 
-// SameSince compares milestones, and also phases if both texts have one.
-func SameSince(front, row string) bool {
+// sameSince compares milestones, and also phases if both texts have one.
+func sameSince(front, row string) bool {
 	a, okA := corpus.ParseSince(front)
 	b, okB := corpus.ParseSince(row)
 	if !okA || !okB {
@@ -68,7 +51,7 @@ func frontMatterMismatch(
 	found := diag.At(d.File, value.Span, key).
 		Say("“%s” is “%s” in the front matter, but “%s” in the manifest", key, value.Text, listed).
 		Help("correct one of them, or remove the key from the front matter").
-		See(m.Document.File, CellSpan(cell), "its row in the manifest")
+		See(m.Document.File, cell.CellSpan(), "its row in the manifest")
 	if listed != "" && value.Span.Len() == len(value.Text) { // it has no escapes or line breaks
 		found.Suggest("use the value from the manifest", found.Span, listed)
 	}
@@ -79,7 +62,7 @@ func manifestMissing(p *check.Pass) {
 	c := p.Corpus
 	m := c.ManifestDocument()
 	hasOtherPurpose := c.Manifest == nil || len(c.Manifest.Acks) > 0 || len(m.TablesOf(corpus.DatesSchema)) > 0
-	roadmapSuffices := c.HasRoadmap() && (hasOtherPurpose || ReadableManifest(c) != nil)
+	roadmapSuffices := c.HasRoadmap() && (hasOtherPurpose || c.ReadableManifest() != nil)
 	if len(c.Domains) == 0 || c.Config.Manifest == "" || roadmapSuffices {
 		return
 	}
@@ -88,17 +71,17 @@ func manifestMissing(p *check.Pass) {
 	switch {
 	case m == nil:
 		first := cmp.Or(c.Core, c.Domains[0].First)
-		p.Report(diag.At(first.File, TitleSpan(first), c.Config.Manifest).About(c.Config.Manifest).
+		p.Report(diag.At(first.File, first.TitleOrStart(), c.Config.Manifest).About(c.Config.Manifest).
 			Say("the corpus has no %s, %s", c.Config.Manifest, consequence).
 			Help("%s", cmp.Or(check.AdoptAdvice(c), "create the file, and "+help)))
-	case ReadableManifest(c) == nil:
-		found := diag.At(m.File, TitleSpan(m), m.Path).About(m.Path)
+	case c.ReadableManifest() == nil:
+		found := diag.At(m.File, m.TitleOrStart(), m.Path).About(m.Path)
 		if !hasOtherPurpose {
 			found.Severity = diag.Error
 		}
 		p.Report(found.Say("%s lists no documents, %s", m.Path, consequence).Help(help))
 	case len(c.Domains) > 1 && !c.HasMilestones():
-		p.Report(diag.At(m.File, TitleSpan(m), "Since").InfoIf(true).
+		p.Report(diag.At(m.File, m.TitleOrStart(), "Since").InfoIf(true).
 			Say("%s has no milestones for the domains, %s", m.Path, consequence).
 			Help("%s", cmp.Or(check.AdoptAdvice(c), "add a “Since” column with values such as “v0.4” or “v0.4 P2”")))
 	}
@@ -126,11 +109,11 @@ func manifestSinceCells(p *check.Pass, d *corpus.Document) {
 			continue
 		}
 		text := plaintext.OneLine(row.SinceText)
-		found := diag.At(d.File, CellSpan(row.SinceCell), cmp.Or(text, row.NameText())).
-			Say("%s isn't a valid milestone and phase", InQuotes(text)).
+		found := diag.At(d.File, row.SinceCell.CellSpan(), cmp.Or(text, row.NameText())).
+			Say("%s isn't a valid milestone and phase", plaintext.Quote(text)).
 			Help("use a milestone and a phase, such as “v0.4 P2”, or “–” if there is no phase")
 		if text == "" {
-			found.Say("the “Since” cell is empty for %s", InQuotes(row.NameText()))
+			found.Say("the “Since” cell is empty for %s", plaintext.Quote(row.NameText()))
 		} else if right := nearestSince(text); right != "" {
 			found.Message += fmt.Sprintf("; did you mean “%s”?", right)
 			fillCell(found, row.SinceCell, right).SafeIf(!containsMarkup(d.File, row.SinceCell))
@@ -155,7 +138,7 @@ func manifestMissingDocuments(p *check.Pass, d *corpus.Document) {
 			slices.ContainsFunc(row.Block.MentionsWithin(row.Name.Start, row.Name.End), isCited)
 		if !row.Exists && !row.Planned && !isChecked {
 			p.Report(diag.At(d.File, row.NameSpan(), row.Path).About(row.Path).
-				Say("the manifest lists %s, but there is no document “%s”", InQuotes(row.NameText()), row.Path).
+				Say("the manifest lists %s, but there is no document “%s”", plaintext.Quote(row.NameText()), row.Path).
 				Help("correct the name, or remove it"))
 		}
 	}
@@ -182,7 +165,7 @@ func manifestStaleStatus(p *check.Pass) {
 }
 
 func staleStatus(m *corpus.Manifest, row *corpus.ManifestRow) *diag.Diagnostic {
-	found := diag.At(m.Document.File, CellSpan(row.StatusCell), row.Path).
+	found := diag.At(m.Document.File, row.StatusCell.CellSpan(), row.Path).
 		Say("%s exists, but its status is “%s”", row.Path, row.Status).Help("change the status to “complete”")
 	if row.Status == "" {
 		found.Say("%s exists, but has no status", row.Path)
@@ -198,7 +181,7 @@ func manifestTitleMismatch(p *check.Pass, row *corpus.ManifestRow, d *corpus.Doc
 	if d.Title == "" || row.TitleCell == nil || isTitle(d, row.Title) {
 		return
 	}
-	found := diag.At(p.Corpus.Manifest.Document.File, CellSpan(row.TitleCell), row.Path).
+	found := diag.At(p.Corpus.Manifest.Document.File, row.TitleCell.CellSpan(), row.Path).
 		Say("%s is listed as “%s”, but its title is “%s”", row.Path, row.Title, d.Title).
 		Help("copy the document's title into the row").See(d.File, d.TitleSpan, "the title")
 	// Either side may be the damaged one, so only a fix that keeps the words is safe.

@@ -13,8 +13,8 @@ import (
 	"atelier/internal/corpus"
 )
 
-// IsUnlisted reports whether the manifest must list a document, but doesn't.
-func IsUnlisted(c *corpus.Corpus, d *corpus.Document) bool {
+// isUnlisted reports whether the manifest must list a document, but doesn't.
+func isUnlisted(c *corpus.Corpus, d *corpus.Document) bool {
 	isGuide := d.Kind == corpus.KindGuide && !strings.EqualFold(path.Base(d.Path), "README.md")
 	mustBeListed := hasRules(d) || isGuide || d.Kind == corpus.KindCore
 	return mustBeListed && d.Row == nil && c.InCollection(d.Path)
@@ -22,16 +22,17 @@ func IsUnlisted(c *corpus.Corpus, d *corpus.Document) bool {
 
 func manifestUnlistedDocument(p *check.Pass) {
 	c := p.Corpus
-	m := ReadableManifest(c)
+	m := c.ReadableManifest()
 	if m == nil {
 		return
 	}
 	rows := newRowWriter(m)
 	for _, d := range c.Documents {
-		if !IsUnlisted(c, d) {
+		if !isUnlisted(c, d) {
 			continue
 		}
-		found := diag.At(d.File, TitleSpan(d), d.Path).About(d.Path).Say("%s doesn't list %s", m.Document.Path, d.Path).
+		found := diag.At(d.File, d.TitleOrStart(), d.Path).About(d.Path).
+			Say("%s doesn't list %s", m.Document.Path, d.Path).
 			Help("add its path to the manifest, for example with this line").
 			With(relatedTitle(m.Document, "the manifest"))
 		missing := []*corpus.Document{d}
@@ -40,7 +41,7 @@ func manifestUnlistedDocument(p *check.Pass) {
 		case d == domain.First:
 			found.Target = domain.Path
 			found.Help("add the domain “%s” to the manifest, with the path of each of its documents", domain.Name)
-			missing = xslices.Filter(domain.Documents, func(d *corpus.Document) bool { return IsUnlisted(c, d) })
+			missing = xslices.Filter(domain.Documents, func(d *corpus.Document) bool { return isUnlisted(c, d) })
 		case domain.First.Row == nil:
 			continue // one finding for the whole domain
 		}
@@ -48,7 +49,7 @@ func manifestUnlistedDocument(p *check.Pass) {
 			found.Hint += "; a code block doesn't count, so use a table or a list"
 		}
 		for _, d := range missing {
-			found.Covers(d.File, TitleSpan(d), path.Base(d.Path), m.Document.Path+" doesn't list "+d.Path)
+			found.Covers(d.File, d.TitleOrStart(), path.Base(d.Path), m.Document.Path+" doesn't list "+d.Path)
 			found.Snippet = append(found.Snippet, plaintext.SafeLine("- `"+d.Path+"`"))
 		}
 		if edit, ok := rows.insert(c, missing); ok {
@@ -63,21 +64,21 @@ func manifestUnlistedDocument(p *check.Pass) {
 				found.Fix.Title = fmt.Sprintf("add its %d rows to the manifest", len(missing))
 			}
 		}
-		p.Report(PlannedFor(c.PhaseThatAdds(d, m.Document.Path), found))
+		p.Report(check.PlannedFor(c.PhaseThatAdds(d, m.Document.Path), found))
 	}
 }
 
 // MissingManifestRows returns the edits that add the unlisted ones of some documents to the manifest. It leaves
 // out a document whose neighbors aren't in a table with a Path column.
 func MissingManifestRows(c *corpus.Corpus, documents ...*corpus.Document) []diag.Edit {
-	m := ReadableManifest(c)
+	m := c.ReadableManifest()
 	if m == nil {
 		return nil
 	}
 	rows := newRowWriter(m)
 	var edits []diag.Edit
 	for _, d := range documents {
-		if !IsUnlisted(c, d) {
+		if !isUnlisted(c, d) {
 			continue
 		}
 		if edit, ok := rows.insert(c, []*corpus.Document{d}); ok {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
@@ -20,9 +21,10 @@ func markdownMissingTitle(p *check.Pass, d *corpus.Document) {
 	case len(all) > 1 && p.Corpus.IsStrict(d.Path): // other sites allow several titles
 		found := diag.At(d.File, all[1].Span, all[1].Text)
 		for _, title := range all[1:] {
-			found.Covers(d.File, title.Span, title.Text, "the document has another title, "+InQuotes(title.Text))
+			found.Covers(d.File, title.Span, title.Text,
+				"the document has another title, "+plaintext.Quote(title.Text))
 		}
-		p.Report(found.Say("the document has a second title, %s", InQuotes(all[1].Text)).
+		p.Report(found.Say("the document has a second title, %s", plaintext.Quote(all[1].Text)).
 			Help("start the heading with “##”").
 			See(d.File, all[0].Span, "the first title"))
 	}
@@ -34,11 +36,11 @@ func missingTitle(d *corpus.Document, top []*parse.Section) *diag.Diagnostic {
 	}
 	if line := unspacedTitle(d); line.Len() > 0 {
 		return diag.At(d.File, line, d.Path).
-			Say("%s isn't a heading, so the document has no title", InQuotes(d.File.Slice(line))).
+			Say("%s isn't a heading, so the document has no title", plaintext.Quote(d.File.Slice(line))).
 			Help("add a space after the “#”").
 			Suggest("add a space", point(line.Start+1), " ")
 	}
-	return diag.At(d.File, TitleSpan(d), d.Path).
+	return diag.At(d.File, d.TitleOrStart(), d.Path).
 		Say("the document has no title").
 		Help("start the document with “# Title”")
 }
@@ -196,10 +198,10 @@ func duplicateHeading(d *corpus.Document, equal []*parse.Section, ref *corpus.Re
 	}
 	if slugOf(first) != slugOf(s) {
 		return found.Say("%s and %s have the same number, and %s cites §%d",
-			InQuotes(first.Text), InQuotes(s.Text), ref.From.Path, s.Number).
+			plaintext.Quote(first.Text), plaintext.Quote(s.Text), ref.From.Path, s.Number).
 			Help("give each heading its own number")
 	}
 	return found.Say("the heading %s appears more than once, so a link to it in %s is ambiguous",
-		InQuotes(s.Text), ref.From.Path).
+		plaintext.Quote(s.Text), ref.From.Path).
 		Help("make each heading unique, so that the link still works if you reorder them")
 }

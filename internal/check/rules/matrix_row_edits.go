@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
@@ -51,7 +52,7 @@ func rewriteRow(pass *check.Pass, found *diag.Diagnostic, row *corpus.Trace) *di
 	switch title := rowTitle(row); {
 	case title != "" && title != titleKey(p.Title):
 		return found.NoFixIf(true).
-			Help("if this row is about %s, give it that title; otherwise, correct its number", InQuotes(p.Title))
+			Help("if this row is about %s, give it that title; otherwise, correct its number", plaintext.Quote(p.Title))
 	case slices.ContainsFunc(p.Section.NamedCores, isStillNamed):
 		return found.Help("the text of %s still names a core principle that this row would lose; "+
 			"add it to the domain's trace, or write %s in this cell by hand", p.ID(), coreList(cores))

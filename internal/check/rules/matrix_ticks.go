@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -77,7 +78,7 @@ func wrongTick(
 	if mark.IsTick == (example != nil) {
 		return nil
 	}
-	found := diag.At(d.File, CellSpan(mark.Cell), fmt.Sprint(domain.Name, " C", mark.Core)).About(domain.First.Path)
+	found := diag.At(d.File, mark.Cell.CellSpan(), fmt.Sprint(domain.Name, " C", mark.Core)).About(domain.First.Path)
 	found.Tier = diag.TierGenerated
 	if example == nil {
 		found.Say("%s has a tick for C%d, but none of its principles derives from it", domain.Name, mark.Core)
@@ -93,7 +94,7 @@ func wrongTick(
 func flipMark(found *diag.Diagnostic, mark corpus.Mark, texts map[markKind]string, count tickCount) *diag.Diagnostic {
 	if count.cell != nil && !count.isCertain {
 		return found.Help("correct this row by hand, because the column %s may count its ticks",
-			InQuotes(count.cell.Table.Header[count.cell.Column].Prose.Text))
+			plaintext.Quote(count.cell.Table.Header[count.cell.Column].Prose.Text))
 	}
 	if ragged(mark.Cell.TableRow()) {
 		return found.Help("correct the table or the traces")

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -50,7 +51,7 @@ func circularReasons(p *check.Pass, d *corpus.Document) {
 			why := strings.TrimSuffix(folded(t.Text(row, "Why")), ".")
 			_, title, _ := strings.Cut(name, " ")
 			if why != "" && (why == name || why == title || why == folded(t.Text(row, "Core"))) {
-				found := diag.At(d.File, CellSpan(t.Cell(row, "Why")), why).InfoIf(true)
+				found := diag.At(d.File, t.Cell(row, "Why").CellSpan(), why).InfoIf(true)
 				found.Tier = placeholderTier
 				p.Report(found.Say("this reason only repeats another cell of the row").
 					Help("explain how the principle follows from its core principles"))
@@ -73,7 +74,7 @@ func reportPlaceholder(
 	}
 	found := diag.At(d.File, b.Prose.Span(start, end), text).InfoIf(!isRequired)
 	found.Tier = placeholderTier
-	p.Report(found.Say("%s is a placeholder", InQuotes(text)).Help("write the %s", what))
+	p.Report(found.Say("%s is a placeholder", plaintext.Quote(text)).Help("write the %s", what))
 }
 
 func placeholderCells(p *check.Pass, d *corpus.Document) {

@@ -217,7 +217,7 @@ func readsEverything(c *corpus.Corpus) bool {
 func unreadPrinciples(c *corpus.Corpus, d *corpus.Document) *diag.Diagnostic {
 	folder := path.Dir(d.Path)
 	first := config.PrinciplesOf(folder)
-	return diag.At(d.File, TitleSpan(d), first).About(first, folder).
+	return diag.At(d.File, d.TitleOrStart(), first).About(first, folder).
 		Say("atelier doesn't check the principles in this file because its name isn't “%s”", path.Base(first)).
 		Help("rename the file")
 }
@@ -249,7 +249,7 @@ func principleNoneDefined(p *check.Pass, d *corpus.Document) {
 	isEmptyGuide := d.Kind == corpus.KindGuide && config.DomainOf(d.Path) != "" &&
 		!slices.ContainsFunc(d.References, applies)
 	if (isEmptyDomain || isEmptyGuide) && !readsEverything(p.Corpus) { // elsewhere, an essay may have this file name
-		p.Report(diag.At(d.File, TitleSpan(d), d.Path).
+		p.Report(diag.At(d.File, d.TitleOrStart(), d.Path).
 			About(d.Path).
 			Say("this document doesn't define any principles").
 			Help("define each principle under a heading such as “### P1. Title”"))
@@ -257,7 +257,7 @@ func principleNoneDefined(p *check.Pass, d *corpus.Document) {
 	namesCore := func(ref *corpus.Reference) bool { return ref.Kind == corpus.ToCore }
 	mayBeCore := d.Kind == corpus.KindPage && config.DomainOf(d.Path) != "" && len(d.Principles) == 0
 	if mayBeCore && p.Corpus.Core == nil && slices.ContainsFunc(d.References, namesCore) {
-		p.Report(diag.At(d.File, TitleSpan(d), d.Path).InfoIf(true).
+		p.Report(diag.At(d.File, d.TitleOrStart(), d.Path).InfoIf(true).
 			Say("no heading here defines a core principle, so their numbers and titles aren't checked").
 			Help("define each core principle under a heading such as “### C1. Title”"))
 	}

@@ -150,7 +150,7 @@ func ambiguousNumber(ref *corpus.Reference) *diag.Diagnostic {
 	other := ref.Alternative
 	return diag.At(ref.From.File, ref.Span, other.Name()).
 		Say("%s could mean %s %s or %s %s; atelier assumes %[2]s",
-			ref.Text, local.Name(), InQuotes(local.Title), other.Name(), InQuotes(other.Title)).
+			ref.Text, local.Name(), plaintext.Quote(local.Title), other.Name(), plaintext.Quote(other.Title)).
 		Help("write “%s” or “%s”", local.Name(), other.Name())
 }
 

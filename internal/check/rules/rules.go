@@ -1,14 +1,10 @@
 package rules
 
 import (
-	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"atelier/internal/base/config"
 	"atelier/internal/base/diag"
-	"atelier/internal/base/fuzzy"
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
@@ -90,15 +86,6 @@ func restOfLine(file *source.File, at int) source.Span {
 	return source.Span{Start: at, End: at + len(strings.TrimRight(text, " \t"))}
 }
 
-// SpanOf narrows a span to the first occurrence of a text, if there is one.
-func SpanOf(file *source.File, within source.Span, text string) source.Span {
-	at := strings.Index(file.Slice(within), text)
-	if text == "" || at < 0 {
-		return within
-	}
-	return source.Span{Start: within.Start + at, End: within.Start + at + len(text)}
-}
-
 // inGenerated reports whether an offset is inside a generated block.
 func inGenerated(d *corpus.Document, at int) bool {
 	return slices.ContainsFunc(d.Generated, func(g *parse.Generated) bool { return g.Span.Contains(at) })
@@ -115,54 +102,5 @@ func coreList(numbers []int) string { return strings.Join(corpus.CoreIDs(numbers
 // folded returns a text in lowercase with single spaces, for comparisons.
 func folded(text string) string { return strings.ToLower(plaintext.OneLine(text)) }
 
-// InQuotes quotes a text for a message. It cuts a long text at the end of a word.
-func InQuotes(text string) string {
-	const longest = 80                                          // characters
-	text = plaintext.OneLine(text[:min(len(text), 16*longest)]) // a hostile text may be quoted thousands of times
-	if utf8.RuneCountInString(text) > longest {
-		text = string([]rune(text)[:longest])
-		if i := strings.LastIndexByte(text, ' '); i > 0 {
-			text = text[:i]
-		}
-		text += " …"
-	}
-	return "“" + text + "”"
-}
-
 // changeTo returns the title of a fix that replaces a text.
 func changeTo(text string) string { return "change it to “" + text + "”" }
-
-// OrNearest returns "; did you mean “X”?" with the closest candidate, or "". A very short
-// name is close to too many candidates.
-func OrNearest(name string, candidates []string) string {
-	const shortest = 4
-	if near := fuzzy.Nearest(name, candidates); near != "" && len(name) >= shortest {
-		return fmt.Sprintf("; did you mean “%s”?", near)
-	}
-	return ""
-}
-
-// AtFile starts a finding about a whole file, which doesn't have to exist.
-func AtFile(c *corpus.Corpus, name string) *diag.Diagnostic {
-	if d := c.Document(name); d != nil {
-		return diag.At(d.File, TitleSpan(d), name)
-	}
-	return diag.At(source.NewFile(name, nil), source.Span{}, name)
-}
-
-// AtSetting starts a finding about a key of the configuration file.
-func AtSetting(cfg *config.Config, key, value string) *diag.Diagnostic {
-	file, span := cfg.Location(key)
-	return diag.At(file, span, key+" "+value)
-}
-
-// PlannedFor turns a finding into a warning if a phase, which may be nil, will fix it.
-func PlannedFor(phase *corpus.RoadmapPhase, found *diag.Diagnostic) *diag.Diagnostic {
-	if phase != nil {
-		found.Planned = true
-		found.Severity = diag.Warning
-		found.Message += " (planned for " + phase.ID + ")"
-		found.Hint += "; this is an error once " + phase.ID + " is complete"
-	}
-	return found
-}

@@ -84,7 +84,7 @@ func unknownRule(p *check.Pass, name string) (message, hint string) {
 		return fmt.Sprintf("“%s” is a group, but a comment can ignore only a rule", name), hint
 	}
 	names := xslices.Map(p.Rules, func(r *check.Rule) string { return r.Name })
-	return fmt.Sprintf("unknown rule “%s”%s", name, OrNearest(name, names)), hint
+	return fmt.Sprintf("unknown rule “%s”%s", name, check.OrNearest(name, names)), hint
 }
 
 // removeComment adds the fix that removes a comment and its lines.

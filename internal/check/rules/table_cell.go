@@ -43,12 +43,12 @@ func (c *tableCell) check() *diag.Diagnostic {
 	if c.valid() || (text == "" && !c.column.Filled) {
 		return nil
 	}
-	found := diag.At(c.table.Document.File, CellSpan(c.Block), text).Help("%s", c.column.Help)
+	found := diag.At(c.table.Document.File, c.CellSpan(), text).Help("%s", c.column.Help)
 	if text == "" {
 		c.empty(found)
 		return found
 	}
-	found.Message = fmt.Sprintf("%s %s", InQuotes(text), c.wrong())
+	found.Message = fmt.Sprintf("%s %s", plaintext.Quote(text), c.wrong())
 	c.explain(found)
 	return found
 }
@@ -153,7 +153,7 @@ func (c *tableCell) empty(found *diag.Diagnostic) {
 			break
 		}
 	}
-	found.Message = fmt.Sprintf("the “%s” cell is empty for %s", c.column.Name, InQuotes(about))
+	found.Message = fmt.Sprintf("the “%s” cell is empty for %s", c.column.Name, plaintext.Quote(about))
 	found.Target = about
 	if about != "" {
 		return

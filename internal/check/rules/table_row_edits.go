@@ -11,14 +11,6 @@ import (
 	"atelier/internal/parse"
 )
 
-// CellSpan returns the text of a cell, or the place for it.
-func CellSpan(cell *parse.Block) source.Span {
-	if cell.Prose.Text == "" {
-		return cell.Span
-	}
-	return cell.Prose.Span(0, len(cell.Prose.Text))
-}
-
 // containsMarkup reports whether replacing a cell would lose a comment, a link, or code.
 func containsMarkup(file *source.File, cell *parse.Block) bool {
 	return strings.ContainsAny(file.Slice(cell.Span), "<[`")

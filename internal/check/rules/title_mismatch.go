@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -206,7 +207,8 @@ func (b *titleChecker) checkAdjacentTitle(ref *corpus.Reference, of *parse.Defin
 		return nil
 	}
 	found := diag.At(ref.From.File, ref.Span, cited+" "+title).Help("correct either the number or the title").
-		Say("%s is the title of %s, not %s; %[3]s is %s", InQuotes(title), owner, cited, InQuotes(of.Title)).
+		Say("%s is the title of %s, not %s; %[3]s is %s",
+			plaintext.Quote(title), owner, cited, plaintext.Quote(of.Title)).
 		See(b.file, of.TitleSpan, of.ID+" is defined here")
 	found.Severity = diag.Warning
 	return found
@@ -258,8 +260,8 @@ func (b *titleChecker) titleInProse(ref *corpus.Reference, citations *titleCitat
 // report returns the finding of one citation with a wrong title.
 func (b *titleChecker) report(w *wrongTitle, citations *titleCitations) *diag.Diagnostic {
 	cited := citations.cited
-	written := InQuotes(w.Text)
-	right := InQuotes(w.of.Title)
+	written := plaintext.Quote(w.Text)
+	right := plaintext.Quote(w.of.Title)
 	d := citations.mismatch(w.CitedTitle)
 	d.Fix = b.retitle(w)
 	const borrowed = "%s is the title of %s, not %s; %[3]s is %s"
@@ -300,7 +302,7 @@ func (b *titleChecker) retitle(w *wrongTitle) *diag.Fix {
 	withinWord := !strings.ContainsFunc(replaced, func(r rune) bool { return !unicode.IsLetter(r) })
 	endsClause := !continuesClause(w.ref.Mention.Block.Prose, w.CitedTitle)
 	return &diag.Fix{
-		Title: "change it to " + InQuotes(w.of.Title),
+		Title: "change it to " + plaintext.Quote(w.of.Title),
 		Edits: []diag.Edit{edit},
 		Safe:  isTypo(w.Text, w.of.Title, mustBeTitle) && endsClause && withinWord,
 	}

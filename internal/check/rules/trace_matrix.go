@@ -4,6 +4,7 @@ import (
 	"path"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
 	"atelier/internal/corpus"
@@ -29,13 +30,13 @@ func traceMissing(p *check.Pass, d *corpus.Document) {
 		p.Report(coverPrinciples(found, domain.Principles...).
 			Say("no principle of %s is traced to a core principle", domain.Name).
 			Help("add a table “| P-rule | Core | Why |” here, or below a heading %s in %s",
-				InQuotes(domain.Title()), matrix))
+				plaintext.Quote(domain.Title()), matrix))
 		return
 	}
 	for _, principle := range untraced {
 		found := diag.At(d.File, principle.Section.Span, principle.ID()).About(d.Path, matrix)
 		p.Report(coverPrinciples(found, principle).
-			Say("%s isn't traced to a core principle", InQuotes(fullName(principle))).
+			Say("%s isn't traced to a core principle", plaintext.Quote(fullName(principle))).
 			Help("add a sentence such as “This derives from `C1` (the reason).”"))
 	}
 }
@@ -44,7 +45,7 @@ func traceMissing(p *check.Pass, d *corpus.Document) {
 // principle, those findings aren't new.
 func coverPrinciples(found *diag.Diagnostic, principles ...*corpus.Principle) *diag.Diagnostic {
 	for _, p := range principles {
-		found.Covers(p.Document.File, p.Section.Span, fullName(p), InQuotes(fullName(p))+" has no trace")
+		found.Covers(p.Document.File, p.Section.Span, fullName(p), plaintext.Quote(fullName(p))+" has no trace")
 	}
 	return found
 }
@@ -90,10 +91,10 @@ func matrixDuplicateRows(p *check.Pass, rows []*corpus.Trace) {
 		}
 		file := row.Document.File
 		name := key.principle.Name()
-		p.Report(diag.At(file, CellSpan(row.Mention.Block), name).
+		p.Report(diag.At(file, row.Mention.Block.CellSpan(), name).
 			Say("%s has two rows in this table", name).
 			Help("remove or correct one of the rows").
-			See(file, CellSpan(first.Mention.Block), "the first row"))
+			See(file, first.Mention.Block.CellSpan(), "the first row"))
 	}
 }
 
@@ -101,7 +102,7 @@ func matrixRowsWithoutCore(p *check.Pass, rows []*corpus.Trace) {
 	for _, row := range rows {
 		if len(row.Cores) == 0 {
 			name := row.Principle().Name()
-			found := diag.At(row.Document.File, CellSpan(row.Mention.Block), name).
+			found := diag.At(row.Document.File, row.Mention.Block.CellSpan(), name).
 				Say("the row of %s names no core principle", name).
 				Help("list the core principles with the most important one first, for example “C1, C5”")
 			p.Report(rewriteRow(p, found, row))
@@ -139,7 +140,7 @@ func missingRowsOf(p *check.Pass, domain *corpus.Domain, first *corpus.Trace) {
 			continue
 		}
 		found := diag.At(first.Document.File, first.Row.Table.Header[0].Span, principle.Name()).
-			Say("%s %s has no row in this table", principle.Name(), InQuotes(principle.Title)).
+			Say("%s %s has no row in this table", principle.Name(), plaintext.Quote(principle.Title)).
 			Help("add a row for %s", principle.ID()).
 			With(atPrinciple(principle))
 		if other := byTitle[titleKey(principle.Title)]; other != nil {

@@ -63,6 +63,6 @@ func conflictingPrinciple(d *corpus.Domain, rows []*corpus.Violation) *diag.Diag
 		said = append(said, breachSet(v)+" in "+strings.TrimPrefix(v.Document.Path, d.Path+"/"))
 		found.See(v.Document.File, v.BreachSpan, "it breaches "+breachSet(v)+" here")
 	}
-	return found.Say("%s breaches %s", InQuotes(found.Target), plaintext.List(said, "and")).
+	return found.Say("%s breaches %s", plaintext.Quote(found.Target), plaintext.List(said, "and")).
 		Help("name the same principle in each row, or reword the rows to show how they differ")
 }

@@ -11,7 +11,6 @@ import (
 	"atelier/internal/base/plaintext"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
-	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 	"atelier/internal/corpus/filetree"
 )
@@ -98,17 +97,17 @@ func changeRedatedDocument(p *check.Pass) {
 	fix := recordDates(c, dates)
 	for row, names := range byRow {
 		old := dates[names[0]]
-		found := rules.AtFile(c, c.Config.Roadmap)
+		found := check.AtFile(c, c.Config.Roadmap)
 		subject := "this change"
 		switch {
 		case row != nil:
-			found.Span = rules.CellSpan(row.Cells[0])
+			found.Span = row.Cells[0].CellSpan()
 			subject = "the row of " + row.ID
 		case p.Base.Corpus.Document(names[0]) == nil:
-			found = rules.AtFile(c, names[0])
+			found = check.AtFile(c, names[0])
 			subject = "this move"
 		case old.Phase == nil && old.Source != corpus.Assumed:
-			found = rules.AtFile(c, p.Base.Corpus.Config.Manifest)
+			found = check.AtFile(c, p.Base.Corpus.Config.Manifest)
 		}
 		found.Say("%s redates %s", subject, describeRedating(names[0], old, c.DateOf(names[0])))
 		if len(names) > 1 {
@@ -178,7 +177,7 @@ func recordDates(c *corpus.Corpus, dates map[string]corpus.Date) *diag.Fix {
 	for _, document := range slices.Sorted(maps.Keys(dates)) {
 		date := dates[document].CellText()
 		if record := c.Manifest.RecordOf(document); record.Dated() {
-			edits = append(edits, diag.Edit{File: edit.File, Span: rules.CellSpan(record.SinceCell), Text: date})
+			edits = append(edits, diag.Edit{File: edit.File, Span: record.SinceCell.CellSpan(), Text: date})
 		} else {
 			fmt.Fprintf(&text, "\n| %s | `%s` |", date, strings.ReplaceAll(document, "|", `\|`))
 		}

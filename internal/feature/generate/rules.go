@@ -12,7 +12,6 @@ import (
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check"
-	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/agentfiles"
 	"atelier/internal/feature/genblock"
@@ -37,7 +36,7 @@ func generatedMarkers(p *check.Pass) {
 	blocks := sharedBlocks.Get(p)
 	for _, b := range slices.Concat(blocks.matrix, blocks.review) {
 		if cell := b.HandWrittenTrace(); cell != nil {
-			p.Report(diag.At(b.Document.File, rules.CellSpan(cell), b.Name).
+			p.Report(diag.At(b.Document.File, cell.CellSpan(), b.Name).
 				Say("this hand-written trace is inside the generated block “%s”, so it doesn't count", b.Name).
 				Help("put your own rows outside the markers; until then, atelier doesn't update the block"))
 		}
@@ -176,7 +175,7 @@ func staleRows(p *check.Pass, b *genblock.Block) {
 		if domain := domains[name]; domain != nil && p.Corpus.Core != nil {
 			d.Paths = []string{domain.Path, p.Corpus.Core.Path, p.Config.Manifest}
 		}
-		p.Report(rules.PlannedFor(phase, d))
+		p.Report(check.PlannedFor(phase, d))
 	}
 }
 
@@ -212,7 +211,7 @@ func addingPhase(
 func unknownBlocks(p *check.Pass, d *corpus.Document) {
 	for _, g := range d.Document.Generated {
 		names := slices.Concat(matrix.Names, review.Names)
-		found := diag.At(d.File, rules.SpanOf(d.File, g.Begin.Span, g.Name), g.Name)
+		found := diag.At(d.File, d.File.Narrow(g.Begin.Span, g.Name), g.Name)
 		found.Tier = diag.TierIndependent // the markers are paired, so the rest of the document is read as usual
 		switch {
 		case g.Name == "agents" && isAgentFile(d): // atelier agents sync writes and checks that one
@@ -220,7 +219,7 @@ func unknownBlocks(p *check.Pass, d *corpus.Document) {
 			p.Report(found.Say("atelier doesn't generate the block “agents” in this file").
 				Help("remove the markers, so that the text between them is checked"))
 		case !slices.Contains(names, g.Name):
-			p.Report(found.Say("unknown generated block “%s”%s", g.Name, rules.OrNearest(g.Name, names)).
+			p.Report(found.Say("unknown generated block “%s”%s", g.Name, check.OrNearest(g.Name, names)).
 				Help("use %s", plaintext.List(names, "or")))
 		}
 	}
@@ -255,7 +254,7 @@ func matrixMissingDomain(p *check.Pass) {
 		p.Report(missingDomains(c, due).Correct("append the rows", block.Span, block.Text))
 	}
 	if len(planned) > 0 {
-		p.Report(rules.PlannedFor(phaseOf(planned[0]), missingDomains(c, planned)))
+		p.Report(check.PlannedFor(phaseOf(planned[0]), missingDomains(c, planned)))
 	}
 }
 
@@ -265,7 +264,7 @@ func missingDomains(c *corpus.Corpus, missing []*corpus.Domain) *diag.Diagnostic
 	if others := len(missing) - len(names); others > 0 {
 		names = append(names, plaintext.Count(others, "other domain"))
 	}
-	found := diag.At(c.Matrix.File, rules.TitleSpan(c.Matrix), strings.Join(names, " ")).About(c.Matrix.Path)
+	found := diag.At(c.Matrix.File, c.Matrix.TitleOrStart(), strings.Join(names, " ")).About(c.Matrix.Path)
 	for _, domain := range missing {
 		found.Covers(found.File, found.Span, c.DomainKey(domain), "the matrix has no rows for "+c.DomainKey(domain))
 	}

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
-	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 )
 
@@ -25,18 +25,18 @@ func invalidFormerName(c *corpus.Corpus, f *corpus.FormerName, repeated bool) *d
 	const forms = "write a principle such as “errors P5”, a path from the root, or an id; a folder ends with a slash"
 	former := f.Row.Cells[0]
 	successor := f.Row.Cell("now")
-	atFormer := diag.At(f.Document.File, rules.CellSpan(former), f.Former.String())
-	atSuccessor := diag.At(f.Document.File, rules.CellSpan(successor), f.Former.String())
+	atFormer := diag.At(f.Document.File, former.CellSpan(), f.Former.String())
+	atSuccessor := diag.At(f.Document.File, successor.CellSpan(), f.Former.String())
 	now, last := c.Successor(f.Former)
 	switch {
 	case f.Former.IsZero(), f.Former.Kind == corpus.PrincipleName && f.Former.Domain == "":
-		return atFormer.Say("%s isn't a valid name", rules.InQuotes(former.Prose.Text)).Help(forms)
+		return atFormer.Say("%s isn't a valid name", plaintext.Quote(former.Prose.Text)).Help(forms)
 	case repeated:
 		return atFormer.Say("“%s” has two rows", f.Former).Help("remove the outdated row")
 	case slices.Contains([]string{"", "-", "–", "—"}, strings.TrimSpace(successor.Prose.Text)):
 		return nil
 	case f.Now.Kind != f.Former.Kind || f.Now.IsFolder() != f.Former.IsFolder():
-		name := rules.InQuotes(successor.Prose.Text)
+		name := plaintext.Quote(successor.Prose.Text)
 		return atSuccessor.Say("%s can't replace “%s”, because it is another kind of name", name, f.Former).
 			Help(forms)
 	case last == nil && !c.Exists(f.Former):

@@ -8,7 +8,6 @@ import (
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
 	"atelier/internal/check"
-	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 )
 
@@ -49,7 +48,7 @@ func compareDocumentPhases(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		if date.Since.HasPhase && l.Phase(date.Since) == nil {
 			continue // roadmapUnknownPhase reports a phase that the roadmap lacks
 		}
-		found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).
+		found := diag.At(m.Document.File, row.SinceCell.CellSpan(), row.Path).
 			Say("the phase of %s is “%s” in the manifest, but “%s” in the roadmap",
 				row.Path, row.SinceText, delivered.ID).
 			Help("correct the manifest or the roadmap").
@@ -80,7 +79,7 @@ func undeliveredDocuments(p *check.Pass, m *corpus.Manifest, l *Plan) {
 		omitted := row.Exists && p.Corpus.InCollection(row.Path) && !listed[row.Path] && !listed[dir]
 		isBySince := p.Corpus.DateOf(row.Path).Source == corpus.FromManifest
 		if omitted && isBySince && phase != nil && folders[[2]string{phase.ID, dir}] {
-			found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.Path).
+			found := diag.At(m.Document.File, row.SinceCell.CellSpan(), row.Path).
 				See(l.Roadmap.File, phase.NumberSpan, "the phase")
 			found.Severity = diag.Warning
 			p.Report(found.Say("%s dates from %s, but isn't among the deliverables of that phase", row.Path, phase.ID).
@@ -123,7 +122,7 @@ func compareEntryPhases(p *check.Pass, l *Plan) {
 			mistyped := !valid && strings.HasPrefix(e.Since, "v")
 			unknown := since.HasPhase && since.Compare(first.Place) > 0 && l.Phase(since) == nil
 			if (unknown || mistyped) && r.Kind != corpus.Requirements { // see roadmapUncoveredRequirement
-				found := diag.At(r.Document.File, rules.CellSpan(r.Table.Cell(e.Row, "Since")), e.ID).
+				found := diag.At(r.Document.File, r.Table.Cell(e.Row, "Since").CellSpan(), e.ID).
 					See(l.Roadmap.File, first.Table.Header[0].Span, "the roadmap")
 				found.Severity = diag.Warning
 				p.Report(found.Say("%s dates from %s, which isn't in the roadmap", e.ID, e.Since).

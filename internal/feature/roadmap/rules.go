@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"atelier/internal/base/diag"
+	"atelier/internal/base/plaintext"
 	"atelier/internal/check"
-	"atelier/internal/check/rules"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
 )
@@ -85,7 +85,7 @@ func roadmapUnknownPhase(p *check.Pass) {
 		since, ok := corpus.ParseSince(row.SinceText)
 		isUnknown := ok && since.HasPhase && since.Compare(first.Place) > 0 && l.Phase(since) == nil
 		if isUnknown && !row.Planned {
-			found := diag.At(m.Document.File, rules.CellSpan(row.SinceCell), row.SinceText).About(l.Roadmap.Path)
+			found := diag.At(m.Document.File, row.SinceCell.CellSpan(), row.SinceText).About(l.Roadmap.Path)
 			found.Group = row.SinceText
 			p.Report(found.Say("the roadmap has no phase “%s”", row.SinceText).
 				Help("correct the phase, or add it to %s", l.Roadmap.Path).
@@ -100,7 +100,7 @@ func roadmapUnreadPhase(p *check.Pass, d *corpus.Document) {
 	}
 	for _, t := range d.Tables {
 		schema := d.Schema(t)
-		found := diag.At(d.File, rules.CellSpan(t.Header[0]), t.Name(0))
+		found := diag.At(d.File, t.Header[0].CellSpan(), t.Name(0))
 		version, _ := corpus.MilestoneOf(t)
 		switch {
 		case t.Generated:
@@ -121,8 +121,8 @@ func unnumberedPhases(p *check.Pass, d *corpus.Document, t *parse.Table, version
 	for _, row := range t.Rows {
 		text := strings.Trim(row.Cells[0].Prose.Text, " -–—")
 		if text != "" && corpus.PhaseID(version, row) == "" {
-			p.Report(diag.At(d.File, rules.CellSpan(row.Cells[0]), version+" "+text).
-				Say("%s isn't the number of a phase, so this row isn't checked", rules.InQuotes(text)).
+			p.Report(diag.At(d.File, row.Cells[0].CellSpan(), version+" "+text).
+				Say("%s isn't the number of a phase, so this row isn't checked", plaintext.Quote(text)).
 				Help("write a whole number, such as “2” or “P2”"))
 		}
 	}

@@ -57,6 +57,8 @@ func importProblem(from, to string) string {
 	switch {
 	case own <= checkLayer && other == featureLayer:
 		return "the core must not import a feature"
+	case own == featureLayer && to == "internal/check/rules" && from != "site/sitetest":
+		return "a feature needs only the engine, not the rules of the core"
 	case other > own:
 		return "a package must not import a later layer"
 	case own == frontEndLayer && other == frontEndLayer && from != "internal/frontend/cli":
@@ -110,6 +112,7 @@ func TestForbiddenImports(t *testing.T) {
 		{"internal/corpus", "site/routes"},
 		{"internal/parse", "internal/corpus"},
 		{"internal/feature/review", "internal/workspace"},
+		{"internal/feature/roadmap", "internal/check/rules"},
 		{"site", "internal/frontend/publish"},
 		{"internal/frontend/lsp", "internal/frontend/publish"},
 	} {
