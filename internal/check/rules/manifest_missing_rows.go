@@ -54,10 +54,8 @@ func manifestUnlistedDocument(p *check.Pass) {
 		}
 		if edit, ok := rows.insert(c, missing); ok {
 			found.Fix = &diag.Fix{Title: "add its row to the manifest", Edits: []diag.Edit{edit}, AddsLines: true}
-			isInherited := d.Kind == corpus.KindDerived && c.IsNewWork(d) && c.IsFinished(c.DateOf(d.Path)) &&
-				c.DateOf(d.Path) == c.DateOf(d.Domain.First.Path)
-			hidesPhase := isInherited || (c.HasRoadmap() && strings.Contains(edit.Text, "| "+corpus.NoPhase+" |"))
-			if !hidesPhase { // that cell would outrank the phase that plans the document
+			hidesPhase := c.HasRoadmap() && strings.Contains(edit.Text, "| "+corpus.NoPhase+" |")
+			if !hidesPhase && !hasDateOfOldDomain(c, d) { // the row would outrank the phase that plans the document
 				found.Snippet = xslices.Map(strings.Split(edit.Text, "\n")[1:], plaintext.SafeLine)
 			}
 			if len(missing) > 1 {
@@ -66,6 +64,15 @@ func manifestUnlistedDocument(p *check.Pass) {
 		}
 		p.Report(check.PlannedFor(c.PhaseThatAdds(d, m.Document.Path), found))
 	}
+}
+
+// hasDateOfOldDomain reports whether a guide may be new, but has only the date of its finished domain.
+func hasDateOfOldDomain(c *corpus.Corpus, d *corpus.Document) bool {
+	if d.Kind != corpus.KindDerived || !c.IsNewWork(d) {
+		return false
+	}
+	date := c.DateOf(d.Path)
+	return c.IsFinished(date) && date == c.DateOf(d.Domain.First.Path)
 }
 
 // MissingManifestRows returns the edits that add the unlisted ones of some documents to the manifest. It leaves
