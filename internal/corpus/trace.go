@@ -12,8 +12,11 @@ import (
 	"atelier/internal/parse"
 )
 
-// MatrixFile is the name of the principles matrix in its folder.
-const MatrixFile = "principles-matrix.md"
+// The names of the principles matrix and of the coverage tables in their folder.
+const (
+	MatrixFile   = "principles-matrix.md"
+	CoverageFile = "domain-coverage.md"
+)
 
 // A Trace is a hand-written row that maps one principle to core principles.
 type Trace struct {
@@ -42,6 +45,13 @@ func (t *Trace) Principle() *Principle {
 	}
 	return nil
 }
+
+// HasReasonHeader reports whether the header says that WhyCell is the reason. Otherwise, only its place suggests that.
+func (t *Trace) HasReasonHeader() bool {
+	return t.WhyCell != nil && reasonHeader.MatchString(t.Row.Table.Name(t.WhyCell.Column))
+}
+
+var reasonHeader = regexp.MustCompile(`^why\b|^how$|reason|rationale|justification|explanation|derivation`)
 
 // afterNumber matches the punctuation between a number and its title, as in "P1. Title" and "P1 — Title".
 var afterNumber = regexp.MustCompile(`^ ?[.:–—-] `)
@@ -302,6 +312,14 @@ func (d *Domain) HasMatrixRows() bool {
 func (d *Domain) HasTraces() bool {
 	return slices.ContainsFunc(d.Principles, func(p *Principle) bool { return len(p.CoreNumbers()) > 0 })
 }
+
+// IsFullyTraced reports whether each principle of the domain has a trace.
+func (d *Domain) IsFullyTraced() bool {
+	return !slices.ContainsFunc(d.Principles, func(p *Principle) bool { return len(p.CoreNumbers()) == 0 })
+}
+
+// IsMapped reports whether the generated tables list the domain. It needs a trace, if the corpus has core principles.
+func (d *Domain) IsMapped() bool { return d.HasTraces() || !d.First.corpus.HasCores }
 
 // listsTrace reports whether a cell has the principle or the core principles of a trace.
 func (d *Document) listsTrace(cell *parse.Block) bool {

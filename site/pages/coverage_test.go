@@ -52,3 +52,41 @@ func TestGeneratedMatrixHasTheReasons(t *testing.T) {
 		"## Trace\n\n| P-rule | Core | Why |\n|---|---|---|\n| P2 One Clock | C2 | No *guess* |\n"))
 	wantHTML(t, files, "matrix/principles-matrix.html", "One Datum</a><p>readers agree</p>", "One Clock</a><p>No <em>guess</em></p>")
 }
+
+// TestUnknownTracesGetNoRows checks that the site adds no empty grid and no row of zeros to a hand-written matrix.
+func TestUnknownTracesGetNoRows(t *testing.T) {
+	files := Build(t, Archive(`-- domains/core/first-principles.md --
+# Core
+
+### C1. Correctness
+It works.
+-- domains/ferry/first-principles.md --
+# Ferry
+
+### P1. Lock
+Lock it.
+-- domains/tide/first-principles.md --
+# Tide
+
+### P1. One Datum
+Name it.
+-- matrix/principles-matrix.md --
+# Matrix
+
+## Ferry
+
+| Rule | Core |
+|---|---|
+| P1 Lock | C1 |
+
+<!-- atelier:begin principles-matrix -->
+<!-- atelier:end -->
+`))
+	if got := TextOf(Only(t, PageOf(t, files, "matrix/domain-coverage.html"), "table", "class", "heat")); strings.Contains(got, "Tide") {
+		t.Errorf("the coverage is %q", got)
+	}
+	page := PageOf(t, files, "matrix/principles-matrix.html")
+	if len(Find(page, "h2", "id", "A-in-tide"))+len(Find(page, "a", "href", "#A-in-tide")) > 0 {
+		t.Error("the matrix has a section for Tide, or links to it")
+	}
+}

@@ -93,10 +93,7 @@ var remark = regexp.MustCompile(`\(\pL| [—–-] \pL`)
 func (s *builder) remainingGrids(page string) template.HTML {
 	var w markup.Writer
 	columns := s.columns(page)
-	for _, d := range s.Corpus.Domains {
-		if d.IsLanguage() || d.HasMatrixRows() {
-			continue
-		}
+	for _, d := range matrix.GeneratedDomains(s.Corpus) {
 		var g group[matrixRule]
 		for _, p := range d.Principles {
 			g.Entries = append(g.Entries, s.matrixRule(page, p, p.Trace, columns))

@@ -34,7 +34,7 @@ func (s *builder) generated(name, page string) template.HTML {
 		}
 		return s.execute("matrix", s.matrixTable(page))
 	case matrix.Domains:
-		table := s.coverage(page, "Domain", domains)
+		table := s.coverage(page, "Domain", xslices.Filter(domains, (*corpus.Domain).IsMapped))
 		table.Gaps = s.gaps(page)
 		return s.execute("coverage", table)
 	case matrix.Languages:
@@ -122,7 +122,7 @@ func (s *builder) navigateMatrix(f *frame) {
 		return
 	}
 	for _, d := range s.Corpus.Domains {
-		if !d.IsLanguage() && !d.HasMatrixRows() {
+		if !d.IsLanguage() && !d.HasMatrixRows() && (d.IsMapped() || !s.hasHandWrittenMatrix()) {
 			anchor := "#A-in-" + routes.DomainSlug(s.Corpus, d)
 			f.Contents = append(f.Contents, row{Text: catalog.DomainTitle(d), URL: anchor})
 		}
@@ -279,7 +279,7 @@ func (s *builder) coveragePage() view {
 
 // wholeCoverage renders the coverage of all domains and languages, with its gaps.
 func (s *builder) wholeCoverage(page string) template.HTML {
-	table := s.coverage(page, "Domain", s.Corpus.Domains)
+	table := s.coverage(page, "Domain", xslices.Filter(s.Corpus.Domains, (*corpus.Domain).IsMapped))
 	table.Gaps = s.gaps(page)
 	return s.execute("coverage", table)
 }

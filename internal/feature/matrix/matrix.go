@@ -36,7 +36,7 @@ var Pages = []genblock.Page{
 		Blocks:   []string{Principles},
 	},
 	{
-		Name:     "domain-coverage.md",
+		Name:     corpus.CoverageFile,
 		Title:    "Domain Coverage",
 		Sentence: "How the domains and languages cover the core principles.",
 		Blocks:   []string{Domains, Languages},
@@ -74,7 +74,7 @@ func Needs(c *corpus.Corpus, name string) bool {
 // In a corpus without core principles, they need no traces.
 func GeneratedDomains(c *corpus.Corpus) []*corpus.Domain {
 	return xslices.Filter(collection(c, false), func(d *corpus.Domain) bool {
-		return !d.HasMatrixRows() && (d.HasTraces() || !c.HasCores)
+		return !d.HasMatrixRows() && d.IsMapped()
 	})
 }
 
@@ -177,6 +177,9 @@ func coverage(c *corpus.Corpus, label string, domains, guideLanguages []*corpus.
 	b.WriteString(" Untouched |\n")
 	b.WriteString("|---|--:|" + strings.Repeat("--:|", len(cols)) + "---|\n")
 	for _, d := range domains {
+		if !d.IsMapped() && !d.IsLanguage() { // a language is in no other table
+			continue
+		}
 		counts := map[int]int{}
 		for _, p := range d.Principles {
 			for _, n := range p.CoreNumbers() {
@@ -191,7 +194,11 @@ func coverage(c *corpus.Corpus, label string, domains, guideLanguages []*corpus.
 				untouched = append(untouched, col.Number)
 			}
 		}
-		fmt.Fprintf(&b, " %s |\n", cmp.Or(strings.Join(corpus.CoreIDs(untouched), ", "), "none"))
+		cell := strings.Join(corpus.CoreIDs(untouched), ", ")
+		if cell != "" && !d.IsFullyTraced() {
+			cell = "–" // a principle without a known trace may derive from any of them
+		}
+		fmt.Fprintf(&b, " %s |\n", cmp.Or(cell, "none"))
 	}
 	for _, d := range guideLanguages {
 		fmt.Fprintf(&b, "| %s | 0 |%s\n", parse.Escape(d.Short), strings.Repeat(" – |", len(cols)+1))

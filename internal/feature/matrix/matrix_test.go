@@ -110,7 +110,6 @@ func TestCoverage(t *testing.T) {
 
 | Domain | Principles | C1 | C2 | C3 | Untouched |
 |---|--:|--:|--:|--:|---|
-| zeta | 1 | 0 | 0 | 0 | C1, C2, C3 |
 | alpha | 2 | 2 | 1 | 0 | C3 |
 
 `
@@ -126,6 +125,17 @@ func TestCoverage(t *testing.T) {
 `
 	if diff := cmp.Diff(want, render(t, whole(), Languages)); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestUnknownTraceIsNotUntouched(t *testing.T) {
+	files := whole()
+	files["domains/zeta/first-principles.md"] += "\n### P2. Two\nThis derives from `C1`.\n"
+	files["languages/go/first-principles.md"] = untraced
+	for block, row := range map[string]string{Domains: "| zeta | 2 | 1 | 0 | 0 | – |", Languages: "| go | 1 | 0 | 0 | 0 | – |"} {
+		if got := render(t, files, block); !strings.Contains(got, row) {
+			t.Errorf("%s lacks %s:%s", block, row, got)
+		}
 	}
 }
 
