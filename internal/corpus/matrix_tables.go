@@ -31,7 +31,9 @@ type MatrixTable struct {
 type CoverageRow struct {
 	Span   source.Span
 	Domain *Domain
-	Marks  []Mark
+	// NameCell names the Domain.
+	NameCell *parse.Block
+	Marks    []Mark
 }
 
 // A Mark is the cell of a [CoverageRow] for one core principle.
@@ -48,8 +50,7 @@ func (c *Corpus) MatrixTables() (tables []*MatrixTable) {
 	}
 	isTraced := map[*Domain]bool{}
 	for _, d := range c.Domains {
-		isUntraced := func(p *Principle) bool { return len(p.CoreNumbers()) == 0 }
-		isTraced[d] = !slices.ContainsFunc(d.Principles, isUntraced)
+		isTraced[d] = d.IsFullyTraced()
 	}
 	for _, d := range c.Documents {
 		if !filetree.InFolder(d.Path, c.Config.Matrix) {
@@ -198,7 +199,11 @@ func (d *Document) readCoverage(row *parse.Row, columns []coreColumn) (out Cover
 	}
 	for _, cell := range row.Cells[:columns[0].index] {
 		name, _, _ := strings.Cut(cell.Prose.Text, " (")
-		out.Domain = cmp.Or(out.Domain, d.corpus.DomainCalled(cell.Prose.Text), d.corpus.DomainCalled(name))
+		out.Domain = cmp.Or(d.corpus.DomainCalled(cell.Prose.Text), d.corpus.DomainCalled(name))
+		if out.Domain != nil {
+			out.NameCell = cell
+			break
+		}
 	}
 	for _, column := range columns {
 		cell := row.Cells[column.index]

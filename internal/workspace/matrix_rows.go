@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/source"
@@ -22,7 +23,8 @@ type RowUpdate struct {
 }
 
 // UpdateMatrixRows applies the [diag.Diagnostic.MatrixEdits] of all findings in memory. So it keeps a row whose finding
-// is silenced, or is in the baseline.
+// is silenced, or is in the baseline. It adds a missing row of ticks despite the baseline, because that
+// replaces nothing, and "atelier adopt" accepts such warnings.
 func (s *Snapshot) UpdateMatrixRows(ctx context.Context) (RowUpdate, error) {
 	const maxRounds = 20 // one for the traces, and one for each tick of a row
 	update := RowUpdate{Snapshot: s}
@@ -36,7 +38,9 @@ func (s *Snapshot) UpdateMatrixRows(ctx context.Context) (RowUpdate, error) {
 		if err != nil {
 			return update, err
 		}
-		open := xslices.Filter(result.Diagnostics, func(d *diag.Diagnostic) bool { return !result.Baselined[d] })
+		open := xslices.Filter(result.Diagnostics, func(d *diag.Diagnostic) bool {
+			return !result.Baselined[d] || addsTicks(d)
+		})
 		changes := diag.Changes(nextMatrixEdits(open))
 		if len(changes) == 0 {
 			update.WrongTicks = xslices.Filter(open, s.isWrongTick)
@@ -49,6 +53,11 @@ func (s *Snapshot) UpdateMatrixRows(ctx context.Context) (RowUpdate, error) {
 	}
 	return update, errors.New("the hand-written rows of the matrix keep changing, so nothing was written; " +
 		"run atelier check, and correct the rows by hand")
+}
+
+// addsTicks reports whether a finding adds a domain to a coverage table.
+func addsTicks(d *diag.Diagnostic) bool {
+	return d.Rule == "trace/coverage-claim" && len(d.MatrixEdits) > 0 && strings.HasPrefix(d.MatrixEdits[0].Text, "\n")
 }
 
 func (s *Snapshot) isWrongTick(d *diag.Diagnostic) bool {
@@ -65,11 +74,14 @@ func nextMatrixEdits(found []*diag.Diagnostic) (edits []diag.Edit) {
 	}
 	isEdited := map[row]bool{}
 	var missing []*diag.Diagnostic
+	var newRows []diag.Edit
 	for _, d := range found {
 		switch at := (row{d.File.Path, d.Position().Line}); {
 		case len(d.MatrixEdits) == 0:
 		case d.Rule == "trace/missing-row":
 			missing = append(missing, d)
+		case addsTicks(d):
+			newRows = append(newRows, d.MatrixEdits...)
 		case !isEdited[at]:
 			isEdited[at] = true
 			edits = append(edits, d.MatrixEdits...)
@@ -77,6 +89,8 @@ func nextMatrixEdits(found []*diag.Diagnostic) (edits []diag.Edit) {
 	}
 	byHeading := func(a, b *diag.Diagnostic) int { return a.Related[0].Span.Start - b.Related[0].Span.Start }
 	slices.SortStableFunc(missing, byHeading)
-	newRows := xslices.Map(missing, func(d *diag.Diagnostic) diag.Edit { return d.MatrixEdits[0] })
+	for _, d := range missing {
+		newRows = append(newRows, d.MatrixEdits...)
+	}
 	return append(edits, diag.JoinInsertions(newRows)...)
 }

@@ -39,6 +39,9 @@ func rewriteRow(pass *check.Pass, found *diag.Diagnostic, row *corpus.Trace) *di
 	if len(cores) == 0 || sameSet(cores, row.Numbers) || row.CoreCell == nil || ragged(row.Row) {
 		return found
 	}
+	if inSideTable.Get(pass)[row] {
+		return found.NoFixIf(true).Help(sideTableHelp, p.Domain.Name)
+	}
 	if !p.HasOwnRow() && len(row.Cores) > 0 { // a lone sentence may be the typo
 		return found.Help("if the text is right, write %s in this cell by hand; otherwise, correct the text, "+
 			"and put remarks about other core principles in parentheses", coreList(cores))
@@ -48,6 +51,7 @@ func rewriteRow(pass *check.Pass, found *diag.Diagnostic, row *corpus.Trace) *di
 	lost := without(row.Numbers, cores)
 	hasOutdatedReason := forms.namesAny(row.Why, lost)
 	found.NoFixIf(hasOutdatedReason) // it would keep that reason
+	changed := slices.Concat(lost, without(cores, row.Numbers))
 	isStillNamed := func(m *parse.Mention) bool { return slices.Contains(lost, m.Number) }
 	switch title := rowTitle(row); {
 	case title != "" && title != titleKey(p.Title):
@@ -58,12 +62,15 @@ func rewriteRow(pass *check.Pass, found *diag.Diagnostic, row *corpus.Trace) *di
 			"add it to the domain's trace, or write %s in this cell by hand", p.ID(), coreList(cores))
 	case !hasForm:
 		return found.Help("this cell has other text; if the domain is right, write %s in it by hand", coreList(cores))
+	case !row.HasReasonHeader() && forms.namesAny(row.Why, changed):
+		return found.Help("the next cell names a core principle that changes; " +
+			"if the domain is right, edit this row by hand")
 	case hasOutdatedReason && p.ReasonCell() == "":
 		return found.Help("the reason names a core principle that this row would lose; " +
 			"write a new reason, here or in the domain's trace table")
 	}
 	found.MatrixEdits = []diag.Edit{setCell(found.File, row.CoreCell, forms.write(form, cores))}
-	lacksReason := row.WhyCell != nil && row.WhyCell.Span.Len() == 0 && p.ReasonCell() != ""
+	lacksReason := row.HasReasonHeader() && row.WhyCell.Span.Len() == 0 && p.ReasonCell() != ""
 	if hasOutdatedReason || lacksReason {
 		found.MatrixEdits = append(found.MatrixEdits, setCell(found.File, row.WhyCell, p.ReasonCell()))
 	}
@@ -76,20 +83,22 @@ func insertRow(pass *check.Pass, found *diag.Diagnostic, p *corpus.Principle, ne
 	if len(cores) == 0 || neighbor.CoreCell == nil {
 		return found
 	}
+	if inSideTable.Get(pass)[neighbor] {
+		return found.Help(sideTableHelp, p.Domain.Name)
+	}
 	table := neighbor.Row.Table
 	forms := matrixForms.Get(pass)
 	cells := neighbor.CellsFor(p.ID(), p.Title)
 	cells[neighbor.CoreCell.Column] = forms.write(forms.byTable[table], cores)
-	if neighbor.WhyCell != nil {
+	if neighbor.HasReasonHeader() {
 		cells[neighbor.WhyCell.Column] = p.ReasonCell()
+	} else if neighbor.WhyCell != nil {
+		cells[neighbor.WhyCell.Column] = ""
 	}
 	if len(cells) < len(table.Header) {
 		return found.Help("add a row for %s by hand, because atelier can't fill each column of this table", p.ID())
 	}
-	for column, width := range alignedWidths(found.File, neighbor.Row) {
-		cells[column] = fmt.Sprintf("%-*s", max(0, width-2), cells[column]) // NewRow adds two spaces
-	}
-	text := table.NewRow(found.File, func(column int) string { return cells[column] })
+	text := rowLike(found.File, neighbor.Row, cells)
 	edit := insertion(found.File, neighbor.Span.End, "\n"+text)
 	if p.NumberSpan.Start < neighbor.Principle().NumberSpan.Start {
 		edit = insertion(found.File, neighbor.Span.Start, text+"\n")
@@ -97,6 +106,40 @@ func insertRow(pass *check.Pass, found *diag.Diagnostic, p *corpus.Principle, ne
 	found.MatrixEdits = []diag.Edit{edit}
 	return found.Help("run atelier matrix, which adds the row")
 }
+
+// rowLike returns a new row with some filled cells. It is aligned if its neighbor is.
+func rowLike(file *source.File, neighbor *parse.Row, cells map[int]string) string {
+	for column, width := range alignedWidths(file, neighbor) {
+		cells[column] = fmt.Sprintf("%-*s", max(0, width-2), cells[column]) // NewRow adds two spaces
+	}
+	return neighbor.Table.NewRow(file, func(column int) string { return cells[column] })
+}
+
+const sideTableHelp = "a table with only a few principles of %s may be a note, so atelier doesn't write in it; " +
+	"edit the rows by hand, or move the note to another file"
+
+// inSideTable has the rows whose table may be a note about their domain, such as a list of changes. Such a table has
+// less than half of the domain's principles. A domain's own table can be that small too. It counts as such if its
+// heading or first column names the domain, and no principle has a second row.
+var inSideTable = check.NewShared(func(c *corpus.Corpus) map[*corpus.Trace]bool {
+	inSide := map[*corpus.Trace]bool{}
+	for _, d := range c.Domains {
+		tables := map[*parse.Table][]*corpus.Trace{}
+		for _, p := range d.Principles {
+			for _, row := range p.MatrixRows {
+				tables[row.Row.Table] = append(tables[row.Row.Table], row)
+			}
+		}
+		repeats := slices.ContainsFunc(d.Principles, func(p *corpus.Principle) bool { return len(p.MatrixRows) > 1 })
+		for table, rows := range tables {
+			isOwn := !repeats && (c.Matrix.DomainAt(table.Span.Start) == d || table.Name(0) == "domain")
+			for _, row := range rows {
+				inSide[row] = !isOwn && 2*len(rows) < len(d.Principles)
+			}
+		}
+	}
+	return inSide
+})
 
 func insertion(file *source.File, at int, text string) diag.Edit {
 	return diag.Edit{File: file, Span: source.Span{Start: at, End: at}, Text: text}

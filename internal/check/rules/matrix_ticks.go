@@ -3,9 +3,11 @@ package rules
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
@@ -32,12 +34,68 @@ func wrongTicks(p *check.Pass) {
 				}
 				if disputed := uses[row.Domain].disputed[mark.Core]; disputed != nil {
 					p.Report(found.Help("first resolve the finding about the trace of %s", disputed.Name()))
+				} else if !isCurrentCoverage.Get(p)[t.Table] {
+					p.Report(found.Help("correct the table by hand; if its ticks are old or mean something else, "+
+						"move it out of %s/", p.Config.Matrix))
 				} else {
 					p.Report(flipMark(found, mark, texts, count))
 				}
 			}
 		}
 	}
+}
+
+// isCurrentCoverage has the tables whose ticks "atelier matrix" may write. Each is in one of the command's two files,
+// and has a column for each core principle. An excerpt doesn't count: one of its domains is also in a table with
+// more than twice as many rows.
+var isCurrentCoverage = check.NewShared(func(c *corpus.Corpus) map[*parse.Table]bool {
+	tables := xslices.Filter(c.MatrixTables(), func(t *corpus.MatrixTable) bool {
+		isOwnFile := t.Document == c.Matrix || t.Document.Path == path.Join(c.Config.Matrix, corpus.CoverageFile)
+		return isOwnFile && len(t.Coverage) > 0 && len(t.Coverage[0].Marks) >= len(c.Cores)
+	})
+	mostRows := map[*corpus.Domain]int{}
+	for _, t := range tables {
+		for _, row := range t.Coverage {
+			mostRows[row.Domain] = max(mostRows[row.Domain], len(t.Coverage))
+		}
+	}
+	isCurrent := map[*parse.Table]bool{}
+	for _, t := range tables {
+		inLargerTable := func(row corpus.CoverageRow) bool { return mostRows[row.Domain] > 2*len(t.Coverage) }
+		isCurrent[t.Table] = !slices.ContainsFunc(t.Coverage, inLargerTable)
+	}
+	return isCurrent
+})
+
+// appendTicks completes the finding for a domain without a row. Cells that atelier can't fill stay empty.
+func appendTicks(c *corpus.Corpus, found *diag.Diagnostic, t *corpus.MatrixTable, d *corpus.Domain) {
+	uses := coreUsesOf(d)
+	isHidden := d.First.Visibility() >= corpus.Unlisted // a site would publish its row
+	if isHidden || len(uses.disputed) > 0 || !d.IsFullyTraced() {
+		return
+	}
+	last := t.Coverage[len(t.Coverage)-1]
+	name := d.Title()
+	if strings.Contains(last.NameCell.Prose.Text, last.Domain.Short) {
+		name = d.Short // the table names its domains by their folders
+	}
+	if c.DomainCalled(name) != d { // another domain has the same name
+		name = d.Path
+	}
+	cells := map[int]string{last.NameCell.Column: parse.Escape(name)}
+	texts := markTexts(t)
+	for _, mark := range last.Marks {
+		text := texts[markKind{anyCore, uses.example[mark.Core] != nil}]
+		cells[mark.Cell.Column] = cmp.Or(strings.TrimSpace(text), " ")
+	}
+	if count := tickCountOf(last); count.isCertain {
+		ticks := strconv.Itoa(len(uses.example))
+		written := found.File.Slice(count.cell.Span)
+		cells[count.cell.Column] = strings.Replace(written, strconv.Itoa(count.ticks), ticks, 1)
+	}
+	row := rowLike(found.File, last.NameCell.TableRow(), cells)
+	found.MatrixEdits = []diag.Edit{insertion(found.File, last.Span.End, "\n"+row)}
+	found.Help("run atelier matrix, which adds the row")
 }
 
 // coreUses has a principle of a domain for each core principle.
@@ -127,6 +185,9 @@ func markTexts(t *corpus.MatrixTable) map[markKind]string {
 	for _, row := range slices.Backward(t.Coverage) {
 		for _, mark := range row.Marks {
 			text := cmp.Or(t.Document.File.Slice(withPadding(t.Document.File, mark.Cell)), " ")
+			if strings.ContainsAny(text, "[<") { // a link, a footnote, or a comment belongs to its own cell
+				continue
+			}
 			texts[markKind{mark.Core, mark.IsTick}] = text
 			texts[markKind{anyCore, mark.IsTick}] = text
 		}
