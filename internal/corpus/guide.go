@@ -2,6 +2,7 @@ package corpus
 
 import (
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -50,7 +51,34 @@ func (c *Corpus) collectionFolder(name string) string {
 func onlyApplies(d *Document) bool {
 	cites := func(m *parse.Mention) bool { return m.Kind == parse.PrincipleMention || m.Principle > 0 }
 	isTrace := func(t *parse.Table) bool { return t.HasColumn("p-rule") }
-	derives := func(b *parse.Block) bool { return len(b.DerivedCores()) > 0 }
 	return len(d.Principles) == 0 && slices.ContainsFunc(d.Mentions, cites) &&
-		!slices.ContainsFunc(d.Tables, isTrace) && !slices.ContainsFunc(d.Blocks, derives)
+		!slices.ContainsFunc(d.Tables, isTrace) && !tracesPrinciple(d)
+}
+
+// numberedLabel matches the start of a line such as "### Rule 1: ", "**GO-P1. ", or "### 1. ". Guides also
+// number their steps and main sections, so it doesn't match "1. " or "## 1. ".
+var numberedLabel = regexp.MustCompile(`^(?:###+ |[^\pL\d]*\pL[\pL-]* ?)\d+[*_]*(?:[.:)]| [—–-])[*_]* `)
+
+// tracesPrinciple reports whether a document has a "derives from" sentence. A language may say that about its
+// style, so there the sentence counts only after a numbered label in its section. Such a label may be a principle with
+// a wrong heading.
+func tracesPrinciple(d *Document) bool {
+	derives := func(b *parse.Block) bool { return len(b.DerivedCores()) > 0 }
+	if !filetree.InFolder(d.Path, languagesFolder) {
+		return slices.ContainsFunc(d.Blocks, derives)
+	}
+	afterLabel := false
+	for _, b := range d.Blocks {
+		if b.Kind == parse.HeadingBlock {
+			afterLabel = false
+		}
+		line := d.File.Slice(d.File.LineSpan(d.File.Line(b.Span.Start)))
+		if b.Table == nil && numberedLabel.MatchString(line) {
+			afterLabel = true
+		}
+		if afterLabel && derives(b) {
+			return true
+		}
+	}
+	return false
 }
