@@ -3,13 +3,14 @@ package catalog
 import (
 	"fmt"
 
+	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/feature/review"
 	"atelier/internal/parse"
 	"atelier/site/routes"
 )
 
-// A Violation is a violation of the checklist on the page of its principle.
+// A Violation is a violation of the checklist on the page of a principle that it breaches.
 type Violation struct {
 	*review.Violation
 	// Fragment is its id on that page.
@@ -30,17 +31,51 @@ type rowPlace struct {
 
 func newViolationIndex(list *review.Checklist) *violationIndex {
 	index := &violationIndex{map[*corpus.Principle][]*Violation{}, map[rowPlace]*Violation{}}
+	breaches := map[*corpus.Principle][]*review.Violation{}
 	for _, p := range list.Principles() {
-		taken := map[string]int{}
 		for _, v := range p.Violations {
-			entry := &Violation{Violation: v, Fragment: newFragment(v, taken), principle: p.Principle}
-			index.byPrinciple[p.Principle] = append(index.byPrinciple[p.Principle], entry)
-			for _, r := range v.Rows {
-				index.byRow[rowPlace{r.Document, r.Start}] = entry
+			for _, breached := range v.Principles {
+				breaches[breached] = append(breaches[breached], v)
 			}
 		}
 	}
+	for _, p := range list.Principles() {
+		index.addPage(p, breaches[p.Principle])
+	}
 	return index
+}
+
+// addPage adds the violations that the checklist has under a principle, and then the rest of its breaches.
+// Links to a row go to the principle that has it in the checklist.
+func (index *violationIndex) addPage(p *review.Principle, breaches []*review.Violation) {
+	var page []*Violation
+	taken := map[string]int{}
+	isShown := map[string]bool{}
+	for _, v := range p.Violations {
+		isShown[v.Text] = true
+		entry := &Violation{v, newFragment(v, taken), p.Principle}
+		page = append(page, entry)
+		for _, r := range v.Rows {
+			index.byRow[rowPlace{r.Document, r.Start}] = entry
+		}
+	}
+	for _, v := range breaches {
+		if !isShown[v.Text] {
+			isShown[v.Text] = true
+			page = append(page, &Violation{briefViolation(v), newFragment(v, taken), p.Principle})
+		}
+	}
+	index.byPrinciple[p.Principle] = page
+}
+
+// briefViolation limits the text of a violation, so that a long row is whole on only one page.
+func briefViolation(v *review.Violation) *review.Violation {
+	brief := *v
+	brief.Text = Brief(v.Text)
+	if brief.Text != v.Text {
+		brief.Code = xslices.Filter(v.Code, func(r parse.Range) bool { return r.End <= len(brief.Text)-len("…") })
+	}
+	return &brief
 }
 
 // newFragment prefers a written id, because it outlasts a change of the wording. taken counts the ids of the page.
@@ -58,7 +93,7 @@ func newFragment(v *review.Violation, taken map[string]int) string {
 	return fragment
 }
 
-// ViolationsOf returns the violations that the checklist has under a principle.
+// ViolationsOf returns the violations that the checklist has under a principle, and then the others that breach it.
 func (s *Catalog) ViolationsOf(p *corpus.Principle) []*Violation {
 	return s.violations().byPrinciple[p]
 }

@@ -25,9 +25,9 @@ type principlePage struct {
 	Breaks  []breakRow
 	// CitedBy leads back to what cites it, because authors must not write such links.
 	CitedBy []row
-	// BuildsOn are the principles of other domains that its text refers to.
-	BuildsOn []row
-	Origin   *origin
+	// Cites are the principles of other domains that its text refers to.
+	Cites  []row
+	Origin *origin
 }
 
 // A breakRow is a violation of the checklist.
@@ -66,7 +66,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	v.Keeps = s.applyingSections(p, url)
 	v.Breaks = xslices.Map(s.ViolationsOf(p), func(v *catalog.Violation) breakRow { return s.breakRow(v, d, url) })
 	v.CitedBy = s.citedBy(p, url)
-	v.BuildsOn = s.buildsOn(p, url)
+	v.Cites = s.cites(p, url)
 	v.Contents = contentsOf(v)
 	if index > 0 {
 		v.Previous = s.principleRow(url, d.Principles[index-1], "")
@@ -243,7 +243,7 @@ func (s *plan) findCitingPrinciples() map[*corpus.Reference]*corpus.Principle {
 	return citing
 }
 
-func (s *builder) buildsOn(p *corpus.Principle, url string) []row {
+func (s *builder) cites(p *corpus.Principle, url string) []row {
 	var out []row
 	named := map[*corpus.Principle]bool{p: true}
 	for _, ref := range p.Document.ReferencesIn(p.Statement) {

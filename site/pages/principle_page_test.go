@@ -34,7 +34,7 @@ func TestPrinciplePageSaysWhyAndShowsHow(t *testing.T) {
 	for _, at := range []struct{ tag, attribute, value, want string }{
 		{"section", "id", "A-keeps", "How to follow it1 Waits Which Timer table, example"},
 		{"section", "id", "A-breaks", "What breaks it2 Wait with timeout=0 other-endless-wait in Overview No clock in Waits"},
-		{"aside", "class", "depends", "What it builds on Sample P1"},
+		{"aside", "class", "depends", "Cites Sample P1"},
 	} {
 		if got := TextOf(Only(t, p1, at.tag, at.attribute, at.value)); got != at.want {
 			t.Errorf("%s is %q, want %q", at.value, got, at.want)
@@ -120,7 +120,7 @@ func TestPrinciplePage(t *testing.T) {
 }
 
 // TestPrinciplePageHasTheViolationsOfTheChecklist checks that repeated rows are merged, that a row counts only for its
-// first principle, and that different rows with the same first words get different ids.
+// primary principles, and that different rows with the same first words get different ids.
 func TestPrinciplePageHasTheViolationsOfTheChecklist(t *testing.T) {
 	const table = "\n## Mistakes\n\n| Violation | Principle | Id |\n|---|---|---|\n"
 	files := Build(t, Archive("-- domains/ferry/first-principles.md --\n# Ferry\n\n### P1. Lock\nLock it.\n\n### P2. Count\nCount them.\n"+
@@ -139,6 +139,28 @@ func TestPrinciplePageHasTheViolationsOfTheChecklist(t *testing.T) {
 		t.Errorf("the Markdown has the violation %d times", n)
 	}
 	wantHTML(t, files, "review/checklists.html", `href="../domains/ferry/p1.html#v-ramp"`)
+}
+
+func TestViolationIsOnEachPageOnce(t *testing.T) {
+	const table = "\n## Mistakes\n\n| Violation | Principle |\n|---|---|\n"
+	long := "Leak " + strings.Repeat("`deck` ", 100)
+	files := Build(t, Archive("-- domains/ferry/first-principles.md --\n# Ferry\n\n### P1. Lock\nLock it.\n\n### P2. Count\nCount them.\n"+
+		table+"| Ramp | P1, P2 |\n| Bolt | P1 (P2 compounding) |\n| "+long+"| P1, P2 |\n| List | P2 |\n"+
+		"-- domains/ferry/decks.md --\n# Decks\n"+table+"| Ramp | P2, P1 |\n"))
+	Crawl(t, files, "")
+	for page, want := range map[string]string{"p1": "Ramp Bolt Leak", "p2": "List Ramp Leak…"} {
+		var got []string
+		for _, li := range Find(Only(t, PageOf(t, files, "domains/ferry/"+page+".html"), "ul", "class", "breaks"), "li", "", "") {
+			word := strings.Fields(TextOf(li))[0]
+			if strings.Contains(TextOf(li), "…") {
+				word += "…"
+			}
+			got = append(got, word)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s has %q, want %s", page, got, want)
+		}
+	}
 }
 
 func TestPrincipleGivesItsReasonOnce(t *testing.T) {
