@@ -40,7 +40,8 @@ const (
 // label, a link, or an HTML element. If the span starts inside a paragraph, the first paragraph is the rest of
 // that block. Bad examples are skipped, and so are fields such as "**Owner:** Kim".
 //
-// The lead ends before a sentence that gives the trace. Of a long paragraph, it is the first sentence.
+// The lead ends before a sentence that gives the trace. Of a long paragraph, it is the first sentence, and the second
+// if that fits.
 // For example, the lead of "Charge once. This derives from C1. Retries are safe." is "Charge once."
 func (d *Document) Lead(text source.Span) Lead {
 	first := sort.Search(len(d.Blocks), func(i int) bool { return d.Blocks[i].Span.End > text.Start })
@@ -136,14 +137,18 @@ func (b *Block) leadingSentences(from int) Range {
 		if introducesBadExample(p.Text[s.Start:s.End]) {
 			break
 		}
-		lead.End = s.End
-		if words > maxLeadWords {
+		if lead.End > start && words > maxLeadWords { // the second sentence of a long paragraph
+			isCut := func(in Inline) bool { return in.Start < s.End && s.End < in.End }
+			if len(strings.Fields(p.Text[start:s.End])) <= maxLeadWords && !slices.ContainsFunc(p.Inlines, isCut) {
+				lead.End = s.End
+			}
 			break
 		}
+		lead.End = s.End
 	}
 	for _, in := range p.Inlines {
 		if in.Start < lead.End && lead.End < in.End && lead.End > start {
-			lead.End = in.End // half of an emphasis or a link isn't Markdown
+			lead.End = max(in.End, p.Sentence(in.End-1).End) // half of an emphasis or a link isn't Markdown
 		}
 	}
 	return lead

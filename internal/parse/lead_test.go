@@ -18,7 +18,10 @@ func TestLead(t *testing.T) {
 	for _, c := range []struct{ statement, text, markdown, continuation string }{
 		{"**Set a `limit`.**\n\nMore words follow here.", "Set a limit.", "**Set a `limit`.**", ""},
 		{"Set a limit\nfirst. Then test it.", "Set a limit first. Then test it.", "Set a limit first. Then test it.", ""},
-		{"Set a `limit`." + long, "Set a limit.", "Set a `limit`.", ""},
+		{"Set a `limit`." + long, "Set a limit. More words follow here.", "Set a `limit`. More words follow here.", ""},
+		{"Set a limit. It" + strings.Repeat(" goes on", 30) + ".", "Set a limit.", "Set a limit.", ""},
+		{"Set a limit. Test *it. Then* stop." + long, "Set a limit.", "Set a limit.", ""},
+		{"*Stop. Think. Then* act." + long, "Stop. Think. Then act.", "*Stop. Think. Then* act.", ""},
 		{"**Stop. Think.**" + long, "Stop. Think.", "**Stop. Think.**", ""},
 		{"Set a *limit.* This derives from C1. Test it.", "Set a limit.", "Set a *limit.*", ""},
 		{"Set a limit, which derives from C1.", "Set a limit, which derives from C1.",
