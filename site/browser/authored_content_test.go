@@ -50,6 +50,7 @@ func TestPicturesInTheDarkAndOnPaper(t *testing.T) {
 		"review/pump.svg": `<svg xmlns="http://www.w3.org/2000/svg" width="90" height="60"><circle cx="45" cy="30" r="9"/></svg>`,
 		"review/pumps.md": "# Pumps\n\n![any](pump.svg)\n\n![dark](pump.svg#gh-dark-mode-only)\n\n" +
 			`An icon <img src="pump.svg" alt="icon" height="16">.` + "\n\n" +
+			`<img src="pump.svg" alt="large" height="900">` + "\n\n" +
 			"```mermaid\nflowchart TB\nWell --> Tank\nstyle Well fill:#fed\nstyle Tank fill:#014\n```\n\n" +
 			"```mermaid\nflowchart TB\nWell --> Tank\n```\n",
 	}), view{width: 1280, theme: "dark"})
@@ -62,6 +63,7 @@ func TestPicturesInTheDarkAndOnPaper(t *testing.T) {
 		}
 	}
 	b.check("the icon has its height", `document.querySelector("img[alt=icon]").height === 16`)
+	b.check("a large image shrinks without bars", `document.querySelector("img[alt=large]").height < 900`)
 	b.check("only the label on a dark fill is white", `[...document.querySelectorAll("`+colored+` .node p")]
 		.filter((label) => getComputedStyle(label).color === "rgb(255, 255, 255)").map((label) => label.textContent) == "Tank"`)
 

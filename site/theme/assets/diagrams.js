@@ -120,7 +120,7 @@
 
   const regularLayout = {
     flowchart: { nodeSpacing: 35, rankSpacing: 35 },
-    sequence: { wrap: true, mirrorActors: false, diagramMarginX: 8, width: 150, height: 44, actorMargin: 70 },
+    sequence: { wrap: true, mirrorActors: false, diagramMarginX: 8, width: 150, actorMargin: 70 },
     gantt: { useWidth: 1100 }, // or else it is as wide as the window
   };
   const narrowLayout = {
