@@ -87,6 +87,16 @@ func (c *Change) arrange(domains []*Domain) []*Domain {
 	return slices.Concat(byWords[:suggested], byPaths, rest)
 }
 
+// unmatchedDomains returns the keys of the domains that apply to no changed file. It leaves out languages.
+func (c *Change) unmatchedDomains(in *corpus.Corpus) (keys []string) {
+	for _, d := range in.Domains {
+		if len(d.Principles) > 0 && in.LanguageOf(d.First) == nil && len(c.filesIn(in.Scope(d))) == 0 {
+			keys = append(keys, in.DomainKey(d))
+		}
+	}
+	return keys
+}
+
 // guideLanguages returns the languages of the changed files that have only guides.
 func (c *Change) guideLanguages(in *corpus.Corpus) (languages []Language) {
 	for _, l := range in.Languages() {

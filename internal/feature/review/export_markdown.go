@@ -72,9 +72,7 @@ func (m markup) waiver(w Waiver) string {
 	quoted.Paths = xslices.Map(w.Paths, codeSpan)
 	subject := ""
 	if v := w.Violation; v != nil {
-		name := v.withoutRemark()
-		code := xslices.Filter(v.Code, func(r parse.Range) bool { return r.End <= len(name) })
-		subject = " for “" + m.text(name, code...) + "”"
+		subject = " for “" + m.shortName(v) + "”"
 	}
 	sentence := "Exception" + subject + " " + quoted.Extent()
 	if w.Reason == "" { // a site doesn't publish it
@@ -103,7 +101,7 @@ func (l Language) reason(code func(string) string) string {
 }
 
 // forTerminal returns Markdown that is easy to read as it is. Lines have 80 columns, and the URLs follow each domain.
-// If some domains are folded, it is an overview, with only the titles of the open principles.
+// If some domains are folded, it is an overview, with the titles of the open principles.
 func (e Export) forTerminal() string {
 	w := &terminalWriter{links: e.Link, violationLink: e.ViolationLink}
 	open, folded := e.OpenAndFolded()
@@ -123,11 +121,11 @@ func (e Export) forTerminal() string {
 	}
 	w.paragraph(strings.Join(e.Notes(), " "))
 	w.WriteString(e.pageLink())
-	for _, d := range open {
+	for i, d := range open {
 		if folded == nil {
 			w.domain(d)
 		} else {
-			w.titles(d)
+			w.titles(d, i == 0)
 		}
 	}
 	for _, l := range e.Languages {
@@ -135,10 +133,25 @@ func (e Export) forTerminal() string {
 		w.WriteString("\n" + strings.Join(w.guides(l, e.Link), ""))
 	}
 	if folded != nil {
-		w.heading("Other domains", "These apply to all code: "+w.text(keysOf(folded))+". "+aboutCommand)
+		aboutFolded := "These apply to all code: " + w.text(keysOf(folded)) + ". "
+		w.heading("Other domains", aboutFolded+w.aboutUnmatched(e.Unmatched)+aboutCommand)
 		w.WriteString(e.domainCommand(e.Domains[0]))
 	}
 	return w.String()
+}
+
+// aboutUnmatched returns a sentence that names [Checklist.Unmatched], with a space after it, or "".
+func (m markup) aboutUnmatched(keys []string) string {
+	if len(keys) == 0 {
+		return ""
+	}
+	return "These are for other paths: " + m.text(plaintext.List(keys, "and")) + ". "
+}
+
+// shortName returns a violation without its remark.
+func (m markup) shortName(v *Violation) string {
+	name := v.withoutRemark()
+	return m.text(name, xslices.Filter(v.Code, func(r parse.Range) bool { return r.End <= len(name) })...)
 }
 
 // keysOf lists domains by the names that --domain takes, in plain text.
@@ -171,12 +184,18 @@ func (w *terminalWriter) heading(title, text string) {
 	}
 }
 
-// titles writes a checkbox for each principle of a domain, with its exceptions.
-func (w *terminalWriter) titles(d *Domain) {
+// titles writes a checkbox for each principle of a domain, with its exceptions. In the first domain, each principle
+// also has its first violation, or else its summary.
+func (w *terminalWriter) titles(d *Domain, isFirst bool) {
 	w.heading(d.Title, d.reason(codeSpan))
 	w.WriteByte('\n')
 	for _, p := range d.Principles {
 		w.line("- ", "[ ]"+noBreak+w.text(p.Citation+": "+p.Title))
+		if isFirst && len(p.Violations) > 0 {
+			w.line("  - ", "Mistake: "+w.shortName(p.Violations[0]))
+		} else if isFirst && p.Lead.Text != "" {
+			w.line("  - ", w.item(p.Lead.Text, p.Lead.Code...))
+		}
 		w.mistakes(Mistakes{Waivers: p.Waivers})
 	}
 	if len(d.Other.Waivers) > 0 {

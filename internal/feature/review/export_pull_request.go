@@ -98,7 +98,7 @@ func (e Export) pullRequest(all, room budget) string {
 		w.section(l.Title, l.reason, func() { w.WriteString(strings.Join(w.guides(l, e.Link), "")) })
 	}
 	if room.folded > 0 {
-		w.folded(folded[:room.folded], e.domainCommand(folded[0]))
+		w.folded(folded[:room.folded], e.Unmatched, e.domainCommand(folded[0]))
 	}
 	if cut = append(cut, folded[room.folded:]...); len(cut) > 0 {
 		const maxNames = 4000 // bytes, because the note must fit too
@@ -150,15 +150,16 @@ var htmlEscaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
 
 func htmlCode(code string) string { return "<code>" + htmlText(code) + "</code>" }
 
-// folded writes the titles of the principles in the general domains, and a code block with a command.
-func (w *pullRequestWriter) folded(domains []*Domain, command string) {
+// folded writes the titles of the principles in the general domains, the keys of the unmatched ones, and a code block
+// with a command.
+func (w *pullRequestWriter) folded(domains []*Domain, unmatched []string, command string) {
 	count := plaintext.Count(len(domains), "other domain")
 	fmt.Fprintf(w, "\n<details><summary>%s for all code</summary>\n\n", count)
 	for _, d := range domains {
 		titles := xslices.Map(d.Principles, func(p *Principle) string { return w.text(p.Title) })
 		fmt.Fprintf(w, "- **%s**: %s\n", w.text(d.Key), strings.Join(titles, "; "))
 	}
-	w.WriteString("\n" + aboutCommand + "\n" + command + "\n</details>\n")
+	w.WriteString("\n" + w.aboutUnmatched(unmatched) + aboutCommand + "\n" + command + "\n</details>\n")
 }
 
 func (w *pullRequestWriter) domain(d *Domain) {
