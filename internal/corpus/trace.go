@@ -51,7 +51,8 @@ func (t *Trace) HasReasonHeader() bool {
 	return t.WhyCell != nil && reasonHeader.MatchString(t.Row.Table.Name(t.WhyCell.Column))
 }
 
-var reasonHeader = regexp.MustCompile(`^why\b|^how$|reason|rationale|justification|explanation|derivation`)
+var reasonHeader = regexp.MustCompile(
+	`^why\b|^(?:how|how it derives|in short)$|reason|rationale|justification|explanation|derivation`)
 
 // afterNumber matches the punctuation between a number and its title, as in "P1. Title" and "P1 — Title".
 var afterNumber = regexp.MustCompile(`^ ?[.:–—-] `)

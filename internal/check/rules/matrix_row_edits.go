@@ -119,23 +119,34 @@ const sideTableHelp = "a table with only a few principles of %s may be a note, s
 	"edit the rows by hand, or move the note to another file"
 
 // inSideTable has the rows whose table may be a note about their domain, such as a list of changes. Such a table has
-// less than half of the domain's principles. A domain's own table can be that small too. It counts as such if its
-// heading or first column names the domain, and no principle has a second row.
+// less than half of the domain's principles.
+//
+// A domain can also outgrow its own rows. Then no principle has a second row, and the rows are below the domain's
+// heading, or in the main table of another domain.
 var inSideTable = check.NewShared(func(c *corpus.Corpus) map[*corpus.Trace]bool {
-	inSide := map[*corpus.Trace]bool{}
+	type part struct {
+		table  *parse.Table
+		domain *corpus.Domain
+	}
+	parts := map[part][]*corpus.Trace{}
+	isMain := map[*parse.Table]bool{} // it has at least half of some domain
+	repeats := map[*corpus.Domain]bool{}
 	for _, d := range c.Domains {
-		tables := map[*parse.Table][]*corpus.Trace{}
 		for _, p := range d.Principles {
+			repeats[d] = repeats[d] || len(p.MatrixRows) > 1
 			for _, row := range p.MatrixRows {
-				tables[row.Row.Table] = append(tables[row.Row.Table], row)
+				key := part{row.Row.Table, d}
+				parts[key] = append(parts[key], row)
+				isMain[key.table] = isMain[key.table] || 2*len(parts[key]) >= len(d.Principles)
 			}
 		}
-		repeats := slices.ContainsFunc(d.Principles, func(p *corpus.Principle) bool { return len(p.MatrixRows) > 1 })
-		for table, rows := range tables {
-			isOwn := !repeats && (c.Matrix.DomainAt(table.Span.Start) == d || table.Name(0) == "domain")
-			for _, row := range rows {
-				inSide[row] = !isOwn && 2*len(rows) < len(d.Principles)
-			}
+	}
+	inSide := map[*corpus.Trace]bool{}
+	for key, rows := range parts {
+		d := key.domain
+		isOwn := !repeats[d] && (c.Matrix.DomainAt(key.table.Span.Start) == d || isMain[key.table])
+		for _, row := range rows {
+			inSide[row] = !isOwn && 2*len(rows) < len(d.Principles)
 		}
 	}
 	return inSide

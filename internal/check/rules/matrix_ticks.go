@@ -75,6 +75,11 @@ func appendTicks(c *corpus.Corpus, found *diag.Diagnostic, t *corpus.MatrixTable
 		return
 	}
 	last := t.Coverage[len(t.Coverage)-1]
+	for _, row := range t.Unread {
+		if name, _, _ := strings.Cut(row.Cells[last.NameCell.Column].Prose.Text, " ("); c.DomainCalled(name) == d {
+			return // a row such as "Edge (planned)", which a person must complete
+		}
+	}
 	name := d.Title()
 	if strings.Contains(last.NameCell.Prose.Text, last.Domain.Short) {
 		name = d.Short // the table names its domains by their folders
