@@ -55,9 +55,12 @@ func onlyApplies(d *Document) bool {
 		!slices.ContainsFunc(d.Tables, isTrace) && !tracesPrinciple(d)
 }
 
-// numberedLabel matches the start of a line such as "### Rule 1: ", "**GO-P1. ", or "### 1. ". Guides also
-// number their steps and main sections, so it doesn't match "1. " or "## 1. ".
-var numberedLabel = regexp.MustCompile(`^(?:###+ |[^\pL\d]*\pL[\pL-]* ?)\d+[*_]*(?:[.:)]| [—–-])[*_]* `)
+// numberedLabel matches the start of a line such as "### Go Rule 1: ", "**GO-P1. ", or "### 1. ". Guides also
+// number their steps and main sections, so it doesn't match "1. " or "## 1. ". Without punctuation, a number may be a
+// version, so it counts only in a heading such as "### Rule 1 " or "### GO-1 ".
+var numberedLabel = regexp.MustCompile(
+	`^(?:###+ |(?:##+ \pL+ |[^\pL\d]*)\pL[\pL-]* ?)\d+[*_]*(?:[.:)]| [—–-])[*_]* ` +
+		`|^##+ (?:Rule |Principle |[A-Z]+-P?)\d+ `)
 
 // tracesPrinciple reports whether a document has a "derives from" sentence. A language may say that about its
 // style, so there the sentence counts only after a numbered label in its section. Such a label may be a principle with
@@ -67,16 +70,22 @@ func tracesPrinciple(d *Document) bool {
 	if !filetree.InFolder(d.Path, languagesFolder) {
 		return slices.ContainsFunc(d.Blocks, derives)
 	}
-	afterLabel := false
+	const deepest = 6
+	labelLevel := 0 // a heading up to this level ends the text of the label; 0 means no label
 	for _, b := range d.Blocks {
-		if b.Kind == parse.HeadingBlock {
-			afterLabel = false
+		level := deepest
+		if b.Kind == parse.HeadingBlock && b.Section != nil {
+			level = b.Section.Level
+			if level <= labelLevel {
+				labelLevel = 0
+			}
 		}
 		line := d.File.Slice(d.File.LineSpan(d.File.Line(b.Span.Start)))
-		if b.Table == nil && numberedLabel.MatchString(line) {
-			afterLabel = true
+		mayBeLabel := b.Table == nil && b.Span.Start > d.TitleSpan.Start // a title may be "Python 3: Style"
+		if labelLevel == 0 && mayBeLabel && numberedLabel.MatchString(line) {
+			labelLevel = level
 		}
-		if afterLabel && derives(b) {
+		if labelLevel > 0 && derives(b) {
 			return true
 		}
 	}
