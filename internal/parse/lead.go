@@ -27,6 +27,16 @@ type Lead struct {
 	IntroducesTable bool
 }
 
+// Shorten returns the sentences of Text that fit into a number of bytes. It cuts only a first sentence that is longer.
+func (l Lead) Shorten(limit int) string {
+	for _, s := range slices.Backward(Sentences(l.Text, l.Code)) {
+		if s.End <= limit && (s.End == len(l.Text) || isClearEnd(l.Text, s.End)) {
+			return l.Text[:s.End]
+		}
+	}
+	return plaintext.Shorten(l.Text, limit)
+}
+
 const (
 	// minLeadWords is the length from which a text with a colon, or before a trace, can state a rule.
 	minLeadWords = 4
@@ -59,7 +69,7 @@ func (d *Document) Lead(text source.Span) Lead {
 		if b.Kind != ParagraphBlock || b.Generated || b.Header || d.isDecoration(b) {
 			continue
 		}
-		if words := b.leadingSentences(text.Start); words.Start < words.End {
+		if words := d.leadingSentences(b, text.Start); words.Start < words.End {
 			return d.leadIn(b, words, text)
 		}
 	}
@@ -115,7 +125,7 @@ func (d *Document) isDecoration(b *Block) bool {
 
 // leadingSentences returns the sentences of a block that make a lead, from an offset of the source on.
 // The range is empty if there are too few words, or if they start with the trace.
-func (b *Block) leadingSentences(from int) Range {
+func (d *Document) leadingSentences(b *Block, from int) Range {
 	p := b.Prose
 	start := sort.Search(len(p.Text), func(i int) bool { return p.Span(i, i).Start >= from })
 	start = len(p.Text) - len(strings.TrimLeft(p.Text[start:], " "))
@@ -138,8 +148,7 @@ func (b *Block) leadingSentences(from int) Range {
 			break
 		}
 		if lead.End > start && words > maxLeadWords { // the second sentence of a long paragraph
-			isCut := func(in Inline) bool { return in.Start < s.End && s.End < in.End }
-			if len(strings.Fields(p.Text[start:s.End])) <= maxLeadWords && !slices.ContainsFunc(p.Inlines, isCut) {
+			if len(strings.Fields(p.Text[start:s.End])) <= maxLeadWords && d.canEndLead(p, s) {
 				lead.End = s.End
 			}
 			break
@@ -152,6 +161,30 @@ func (b *Block) leadingSentences(from int) Range {
 		}
 	}
 	return lead
+}
+
+// canEndLead reports whether a sentence has a clear end, and means the same in plain text. Strikethrough and HTML
+// elements such as <sup> can change the meaning.
+func (d *Document) canEndLead(p *Prose, s Range) bool {
+	for _, in := range p.Inlines {
+		if in.Start < s.End && (s.End < in.End || in.Kind == Strikethrough) {
+			return false
+		}
+	}
+	written := d.File.Slice(p.Span(s.Start, min(s.End+1, len(p.Text)))) // with a closing tag after the period
+	return isClearEnd(p.Text, s.End) && !strings.Contains(written, "</")
+}
+
+// A period may belong to an abbreviation if it follows a single character, as in "U.S. Treasury". It also may if a
+// number or a parenthesis comes next, as in "max. 3 times". A period in an open quotation ends only a part of it.
+var (
+	unclearEnd   = regexp.MustCompile(`[ .]\w\.$|(?: "|“)[^"”]*$`)
+	unclearStart = regexp.MustCompile(`^ [\d(]`)
+)
+
+// isClearEnd reports whether nothing speaks against the end of a sentence that [Sentences] found at an offset.
+func isClearEnd(text string, at int) bool {
+	return !unclearEnd.MatchString(text[:at]) && !unclearStart.MatchString(text[at:])
 }
 
 // beforeTrace returns the words of a sentence before "derives from C1", and whether it has such a phrase.

@@ -66,3 +66,24 @@ func TestLeadAfterATitleInTheSameParagraph(t *testing.T) {
 		t.Errorf("got %+v", lead)
 	}
 }
+
+func TestLeadLeavesOutADoubtfulSentence(t *testing.T) {
+	for _, second := range []string{
+		"Try max. 3 times.", "Ask the U.S. Mint.", "See Kim et al. (2007) first.", `Ask "Is it paid? Is it due?" first.`,
+		"~~Retry forever.~~", "Wait 10<sup>3</sup> seconds.", "<del>Retry forever.</del>",
+	} {
+		d := parseText("### P1. Pay\nCharge once. " + second + strings.Repeat(" More words follow here.", 20))
+		if got := d.Lead(d.Principles[0].Statement).Text; got != "Charge once." {
+			t.Errorf("got %q", got)
+		}
+	}
+}
+
+func TestShortenLead(t *testing.T) {
+	lead := Lead{Text: "Charge once. Try max. 3 times, or take plan B."}
+	for limit, want := range map[int]string{10: "Charge…", 12: "Charge once.", 30: "Charge once.", 100: lead.Text} {
+		if got := lead.Shorten(limit); got != want {
+			t.Errorf("in %d bytes: got %q, want %q", limit, got, want)
+		}
+	}
+}

@@ -10,8 +10,13 @@ import (
 	"atelier/internal/parse"
 )
 
+const maxBriefBytes = 300
+
 // Brief limits the length of a title. Pages can repeat a title thousands of times, which could fill the disk.
-func Brief(title string) string { return plaintext.Shorten(title, 300) }
+func Brief(title string) string { return plaintext.Shorten(title, maxBriefBytes) }
+
+// BriefLead is like [Brief] for the summary of a principle, which it cuts after a sentence.
+func BriefLead(lead parse.Lead) string { return lead.Shorten(maxBriefBytes) }
 
 // DocumentTitle returns the title of a document, or else a name from the navigation or from its path.
 func (s *Catalog) DocumentTitle(d *corpus.Document) string {

@@ -28,7 +28,7 @@ func (s *builder) core(core *corpus.Core) view {
 	url := routes.CorePage(core)
 	v := &corePage{frame: s.frame(url, "core-principle", core.WrittenTitle(), inMatrix)}
 	v.Title = core.ID() + " " + catalog.Brief(core.Title)
-	v.Description = plaintext.Shorten(core.Lead().Text, 160)
+	v.Description = core.Lead().Shorten(160)
 	v.MarkdownURL = routes.Relative(url, routes.MarkdownURL(url), "")
 	v.Findings = s.findingsOf(core.Document, core.Definition, nil)
 	v.Crumbs = []row{{Text: "Core", URL: s.documentLink(url, core.Document)}, {Text: core.ID()}}
@@ -78,7 +78,7 @@ func (s *builder) derivedRules(v *corePage, core *corpus.Core, url string) {
 		r := row{
 			Text:   catalog.Brief(p.Title),
 			URL:    s.PrincipleLink(url, p),
-			Below:  catalog.Brief(p.Lead().Text),
+			Below:  catalog.BriefLead(p.Lead()),
 			Reason: p.Reason(core.Number),
 			Class:  "o",
 		}

@@ -27,7 +27,7 @@ func (s *builder) domainOverview(d *corpus.Domain, url string) *domainOverview {
 	out.Documents = s.guideRows(d, url)
 	for _, p := range d.Principles {
 		r := s.principleRow(url, p, fmt.Sprint(p.Number))
-		r.Below = catalog.Brief(p.Lead().Text)
+		r.Below = catalog.BriefLead(p.Lead())
 		out.Principles = append(out.Principles, r)
 	}
 	return out

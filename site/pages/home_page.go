@@ -132,7 +132,7 @@ func (s *builder) homeChain() *chain {
 		Name:   idIn(nil, p),
 		Broken: broken,
 	}
-	c.Rule.Below = catalog.Brief(p.Lead().Text)
+	c.Rule.Below = catalog.BriefLead(p.Lead())
 
 	core, _ := s.Column(p.CoreNumbers()[0])
 	c.Core.Text = catalog.Brief(cmp.Or(core.Title, core.String()))

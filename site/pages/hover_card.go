@@ -12,14 +12,16 @@ import (
 
 // card returns the data attributes for a principle's hover card.
 func (s *plan) card(p *corpus.Principle) []markup.Attribute {
-	return s.cachedCard(p, func() []markup.Attribute { return newCard(idIn(nil, p), p.Title, p.Lead().Text) })
+	return s.cachedCard(p, func() []markup.Attribute {
+		return newCard(idIn(nil, p), p.Title, catalog.BriefLead(p.Lead()))
+	})
 }
 
 // coreCard returns the card of a core principle. If no document defines it, the card counts its principles.
 func (s *plan) coreCard(number int) []markup.Attribute {
 	return s.cachedCard(number, func() []markup.Attribute {
 		if core := s.Corpus.CoreByNumber(number); core != nil {
-			return newCard(core.ID(), core.Title, core.Lead().Text)
+			return newCard(core.ID(), core.Title, catalog.BriefLead(core.Lead()))
 		}
 		column, _ := s.Column(number)
 		text := "A core principle, and a reason for " +

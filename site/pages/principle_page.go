@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"atelier/internal/base/plaintext"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
 	"atelier/internal/parse"
@@ -46,7 +45,7 @@ func (s *builder) principle(p *corpus.Principle, index int) view {
 	d := p.Domain
 	v := &principlePage{frame: s.frame(url, "principle", p.WrittenTitle(), inDomains)}
 	v.Title = catalog.Brief(p.Title) + " · " + catalog.DomainTitle(d) + " " + p.ID()
-	v.Description = plaintext.Shorten(p.Lead().Text, 160)
+	v.Description = p.Lead().Shorten(160)
 	v.Crumbs = []row{{Text: catalog.DomainTitle(d), URL: s.documentLink(url, d.First)}, {Text: p.ID()}}
 	v.Side = s.domainSide(d, url, false)
 	v.Side.Principles = s.sidePrinciples(d, url, index)

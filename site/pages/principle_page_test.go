@@ -163,6 +163,13 @@ func TestViolationIsOnEachPageOnce(t *testing.T) {
 	}
 }
 
+func TestShortenedSummaryEndsAfterASentence(t *testing.T) {
+	files := Build(t, Archive("-- domains/ferry/first-principles.md --\n# Ferry\n\n### P1. Lock\nLock the ramp. Test"+
+		strings.Repeat(" everything", 40)+".\n"))
+	wantHTML(t, files, "index.html", "Lock the ramp.<")
+	wantHTML(t, files, "domains/ferry/p1.html", `content="Lock the ramp."`)
+}
+
 func TestPrincipleGivesItsReasonOnce(t *testing.T) {
 	const table = "\n\n| P-rule | Core | Why |\n|---|---|---|\n| P1 Lock | C1 | Ships sink |\n"
 	for text, want := range map[string]string{
