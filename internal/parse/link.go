@@ -31,11 +31,12 @@ func (c *collector) link(n ast.Node) *Link {
 	return l
 }
 
-func (c *collector) bareLink(n *BareLink) {
+func (c *collector) bareLink(n *BareLink) *Link {
 	text := textSegment(n.FirstChild())
 	span := source.Span{Start: text.Start, End: text.Stop}
 	l := &Link{Kind: AutoLink, Destination: n.URL, Block: c.block, At: text.Start, Span: span, Whole: span}
 	c.doc.BareLinks = append(c.doc.BareLinks, l)
+	return l
 }
 
 func (c *collector) bracketed(l *Link, pos int, destination []byte, ref *ast.ReferenceLink) {
