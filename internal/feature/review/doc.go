@@ -3,6 +3,7 @@
 // A reviewer checks a change against principles. Violations show what a breach looks like, and they are optional.
 // So a [Checklist] is a tree of domains, principles, and violations. Every output only formats that tree:
 // the [Export], the generated files, the site, and the files for coding agents.
+// An export also has the checklists that people wrote. Each [HandWritten] stays a document of its own.
 //
 // Start with [NewRuleSet]. It merges the rows of the violation tables, and resolves the exceptions.
 // Then call [RuleSet.All], or [RuleSet.Select] with a [Filter].
