@@ -23,7 +23,7 @@ func (d *Document) phaseName(m *parse.Mention) string {
 			return strings.TrimRight(version, ".,;:") + " " + number
 		}
 	}
-	if date := d.corpus.DateOf(d.Path); date.Source != Undated && date.Source != Assumed {
+	if date := d.corpus.DateOf(d.Path); date.IsStated() {
 		milestone, _, _ := strings.Cut(date.CellText(), " ")
 		return milestone + " " + number
 	}
