@@ -35,8 +35,19 @@ func (s suppressionIndex) of(c *corpus.Corpus, d *diag.Diagnostic) *parse.Ignore
 		reaches = reachesOf(doc, d.Rule)
 		s[key] = reaches
 	}
-	i, _ := slices.BinarySearchFunc(reaches, d.Span.Start, func(r suppressedRange, at int) int { return r.last - at })
-	if i < len(reaches) && reaches[i].start <= d.Span.Start {
+	return commentAt(reaches, d.Span.Start)
+}
+
+// Ignored returns a function that reports whether a comment silences a rule at an offset of a document.
+func Ignored(d *corpus.Document, rule string) func(offset int) bool {
+	reaches := reachesOf(d, rule)
+	return func(offset int) bool { return commentAt(reaches, offset) != nil }
+}
+
+// commentAt returns the first comment whose range has an offset, or nil.
+func commentAt(reaches []suppressedRange, offset int) *parse.Ignore {
+	i, _ := slices.BinarySearchFunc(reaches, offset, func(r suppressedRange, at int) int { return r.last - at })
+	if i < len(reaches) && reaches[i].start <= offset {
 		return reaches[i].Ignore
 	}
 	return nil
