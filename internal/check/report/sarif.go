@@ -179,13 +179,17 @@ func sarifFinding(prefix string, d *diag.Diagnostic, fingerprint string, index i
 	return r
 }
 
-// sentence joins the message and the hint of a finding.
+// sentence joins the message, the hint, and the lines of the snippet of a finding.
 func sentence(d *diag.Diagnostic) string {
+	return strings.Join(append([]string{messageAndHint(d)}, d.Snippet...), "\n")
+}
+
+// messageAndHint is like [sentence], without the snippet.
+func messageAndHint(d *diag.Diagnostic) string {
 	if d.Hint == "" {
 		return d.Message
 	}
-	text := withPeriod(d.Message) + " " + withPeriod(upperFirst(d.Hint))
-	return strings.Join(append([]string{text}, d.Snippet...), "\n")
+	return withPeriod(d.Message) + " " + withPeriod(upperFirst(d.Hint))
 }
 
 // withPeriod adds a period to a text that doesn't end with punctuation.

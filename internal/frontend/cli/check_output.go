@@ -140,9 +140,9 @@ func appendSummary(name string, findings *report.Findings, prefix string) error 
 		return err
 	}
 	room := max(0, summaryLimit-int(before))
-	text, left := report.TruncateMarkdown(b.String(), room, func(line string) int { return len(line) })
-	if left > 0 {
-		text += "\n" + plaintext.Count(left, "more finding") + " left out, because GitHub limits a summary to 1 MiB.\n"
+	text, omitted := report.TruncateMarkdown(b.String(), room, func(line string) int { return len(line) })
+	if omitted != "" {
+		text += "\n" + omitted + " left out, because GitHub limits a summary to 1 MiB.\n"
 	}
 	_, err = file.WriteString(text)
 	return err
