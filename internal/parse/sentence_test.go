@@ -17,6 +17,7 @@ func TestSentences(t *testing.T) {
 		{"a stop before a lower-case word", "Version 2. of it. Next", []string{"Version 2. of it.", "Next"}},
 		{"a stop within a word", "See a.b.C and v0.4.1. Next", []string{"See a.b.C and v0.4.1.", "Next"}},
 		{"abbreviations", "Some, e.g. Kafka, vs. NATS (cf. Fig. 1). Logs, tvs. More", []string{"Some, e.g. Kafka, vs. NATS (cf. Fig. 1).", "Logs, tvs.", "More"}},
+		{"longer abbreviations", "Most, esp. Kafka, excl. NATS. More", []string{"Most, esp. Kafka, excl. NATS.", "More"}},
 		{"quotes and emphasis at the end", "He said “so.” Then \"that.\" *Last.* End", []string{"He said “so.”", "Then \"that.\"", "Last.", "End"}},
 		{"a stop in a parenthesis", "A (one. Two. three) b. Next", []string{"A (one. Two. three) b.", "Next"}},
 		{"a parenthesis that does not close", "A (one. Two. Three", []string{"A (one.", "Two.", "Three"}},
