@@ -27,3 +27,25 @@ func TestParenthesisBehindAMention(t *testing.T) {
 		})
 	}
 }
+
+func TestEndsInDenial(t *testing.T) {
+	for text, want := range map[string]bool{
+		"not ":                  true,
+		"P1 (Not ":              true,
+		"but rather than from ": true,
+		"P1, no longer ":        true,
+		"P1 (was ":              true,
+		"P1 — was from ":        true,
+		"":                      false,
+		"not":                   false,
+		"a knot ":               false,
+		"is_not ":               false,
+		"not only ":             false,
+		"was ":                  false,
+		"The cause was ":        false,
+	} {
+		if got := endsInDenial(text); got != want {
+			t.Errorf("%q ends in a denial: %v", text, got)
+		}
+	}
+}
