@@ -39,4 +39,13 @@ func TestChooseDateOfNewGuide(t *testing.T) {
 			t.Errorf("the date of %s is %+v, want %+v", name, got, date)
 		}
 	}
+
+	delete(files, "ROADMAP.md")
+	withoutRoadmap, err := corpus.Load(t.Context(), corpustest.FS(files), config.Default())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := corpus.NewDater(withoutRoadmap, c).Choose(c.Document("languages/go.md"), true); got.Cell != corpus.NoPhase {
+		t.Errorf("the guide gets %q, although the base has no current milestone", got.Cell)
+	}
 }
