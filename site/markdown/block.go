@@ -237,14 +237,11 @@ func (r *renderer) list(n *ast.List) {
 	if n.IsOrdered() {
 		tag = "ol"
 	}
-	var class, start string
-	if isTask(n.FirstChild()) {
-		class = "tasks"
-	}
+	var start string
 	if n.IsOrdered() && n.Start != 1 {
 		start = strconv.Itoa(n.Start)
 	}
-	r.out.Start(tag, markup.Class(class), markup.Attr("start", start))
+	r.out.Start(tag, markup.Attr("start", start))
 	r.out.Append("\n")
 	for item := range r.parts(n) {
 		r.out.Append("<li>")
@@ -252,15 +249,6 @@ func (r *renderer) list(n *ast.List) {
 		r.out.Append("</li>\n")
 	}
 	r.endBlock(tag)
-}
-
-// isTask reports whether a list item has a checkbox.
-func isTask(item ast.Node) bool {
-	if item == nil || item.FirstChild() == nil || item.FirstChild().FirstChild() == nil {
-		return false
-	}
-	_, ok := item.FirstChild().FirstChild().(*extast.TaskCheckBox)
-	return ok
 }
 
 // htmlBlock writes a block of HTML. Generated blocks are rendered from the model instead.
