@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"atelier/internal/base/longtest"
@@ -221,18 +222,22 @@ func hostPreview(t *testing.T) *server {
 
 // hostSource previews a source, and returns a way to signal changes.
 func hostSource(t *testing.T, source preview.Source) (*server, chan<- struct{}) {
-	handler := preview.New(source)
-	changes := make(chan struct{}, 1)
-	changes <- struct{}{} // the initial load
-	ctx, stop := context.WithCancel(context.Background())
-	ended := make(chan struct{})
-	go func() { handler.Run(ctx, changes); close(ended) }()
+	handler, changes := runPreview(t, source)
 	s := httptest.NewServer(handler)
 	t.Cleanup(func() {
-		stop()
-		<-ended
 		s.CloseClientConnections() // the stream of events stays open
 		s.Close()
 	})
 	return &server{root: s.URL + "/"}, changes
+}
+
+// runPreview is like hostSource, without an HTTP server. The preview ends with the test.
+func runPreview(t *testing.T, source preview.Source) (*preview.Server, chan<- struct{}) {
+	handler := preview.New(source)
+	changes := make(chan struct{}, 1)
+	changes <- struct{}{} // the initial load
+	var running sync.WaitGroup
+	running.Go(func() { handler.Run(t.Context(), changes) })
+	t.Cleanup(running.Wait)
+	return handler, changes
 }

@@ -53,7 +53,10 @@ func TestThemeWithoutFlash(t *testing.T) {
 	site.before = func(name string) {
 		if name == "assets/style.css" && slow.Load() {
 			asked <- true
-			<-release
+			select {
+			case <-release:
+			case <-t.Context().Done(): // the test has failed, and the server waits for this request
+			}
 		}
 	}
 	b := open(t, site, wide)
