@@ -19,17 +19,20 @@ import (
 	"atelier/internal/corpus/corpustest"
 )
 
+// patience is how long a test waits for a server. Only a failing test waits this long.
+const patience = time.Minute
+
 // served is a corpus on disk, and a server of it that runs.
 type served struct {
 	testing.TB
 	dir, url string
-	events   *bufio.Reader
+	events   chan string // names of the events for an open page
 	said     chan string // lines of its stderr
 }
 
 // serveCorpus starts a server of a folder and waits until it is loaded.
 func serveCorpus(t testing.TB, dir string, args ...string) *served {
-	s := &served{TB: t, dir: dir, said: make(chan string, 100)}
+	s := &served{TB: t, dir: dir, events: make(chan string, 100), said: make(chan string, 100)}
 	ctx, cancel := context.WithCancel(context.Background())
 	stderr, write := io.Pipe()
 	ended := make(chan int, 1)
@@ -65,9 +68,21 @@ func serveCorpus(t testing.TB, dir string, args ...string) *served {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = r.Body.Close() })
-	s.events = bufio.NewReader(r.Body)
+	go s.readEvents(ctx, r.Body)
 	s.await("findings")
 	return s
+}
+
+// readEvents passes the names of server-sent events to s.events, until ctx or the stream ends.
+func (s *served) readEvents(ctx context.Context, stream io.Reader) {
+	for lines := bufio.NewScanner(stream); lines.Scan(); {
+		if name, ok := strings.CutPrefix(lines.Text(), "event: "); ok {
+			select {
+			case s.events <- name:
+			case <-ctx.Done():
+			}
+		}
+	}
 }
 
 // await waits for an event, as an open page does.
@@ -80,14 +95,12 @@ func (s *served) await(wanted string) {
 // event returns the name of the next event.
 func (s *served) event() string {
 	s.Helper()
-	for {
-		line, err := s.events.ReadString('\n')
-		if err != nil {
-			s.Fatal(err)
-		}
-		if name, ok := strings.CutPrefix(strings.TrimSpace(line), "event: "); ok {
-			return name
-		}
+	select {
+	case name := <-s.events:
+		return name
+	case <-time.After(patience):
+		s.Fatal("the server sends no event")
+		return ""
 	}
 }
 
@@ -188,19 +201,21 @@ func TestServeFollowsDisk(t *testing.T) {
 }
 
 // equalsFreshBuild waits until every served page matches a fresh build, or shows the error of
-// that build.
+// that build. The number of events until then is unknown, because a slow writer causes more of them.
 func (s *served) equalsFreshBuild(after string) {
 	s.Helper()
 	site, failure := s.freshBuild()
-	for n := 0; ; n++ {
+	deadline := time.After(patience)
+	for {
 		diff := s.differsFrom(site, failure)
 		if diff == "" {
 			return
 		}
-		if n == 20 {
+		select {
+		case <-s.events:
+		case <-deadline:
 			s.Fatalf("%s: %s", after, diff)
 		}
-		s.event()
 	}
 }
 
