@@ -26,7 +26,7 @@ const patience = time.Minute
 type served struct {
 	testing.TB
 	dir, url string
-	events   chan string // names of the events for an open page
+	events   chan string // ids of the events for an open page
 	said     chan string // lines of its stderr
 }
 
@@ -69,38 +69,39 @@ func serveCorpus(t testing.TB, dir string, args ...string) *served {
 	}
 	t.Cleanup(func() { _ = r.Body.Close() })
 	go s.readEvents(ctx, r.Body)
-	s.await("findings")
+	s.awaitCheck()
 	return s
 }
 
-// readEvents passes the names of server-sent events to s.events, until ctx or the stream ends.
+// readEvents passes the ids of server-sent events to s.events, until ctx or the stream ends.
 func (s *served) readEvents(ctx context.Context, stream io.Reader) {
 	for lines := bufio.NewScanner(stream); lines.Scan(); {
-		if name, ok := strings.CutPrefix(lines.Text(), "event: "); ok {
+		if id, ok := strings.CutPrefix(lines.Text(), "id: "); ok {
 			select {
-			case s.events <- name:
+			case s.events <- id:
 			case <-ctx.Done():
 			}
 		}
 	}
 }
 
-// await waits for an event, as an open page does.
-func (s *served) await(wanted string) {
+// awaitCheck waits until the server has checked what it has loaded.
+func (s *served) awaitCheck() {
 	s.Helper()
-	for s.event() != wanted {
+	for !s.nextEvent() {
 	}
 }
 
-// event returns the name of the next event.
-func (s *served) event() string {
+// nextEvent waits for an event, and reports whether the pages now have their findings. The name of the event can't
+// tell that, because a slow reader gets only one event for a load and its check.
+func (s *served) nextEvent() (checked bool) {
 	s.Helper()
 	select {
-	case name := <-s.events:
-		return name
+	case id := <-s.events:
+		return !strings.HasSuffix(id, "-0") // it ends with the number of checks since the load
 	case <-time.After(patience):
 		s.Fatal("the server sends no event")
-		return ""
+		return false
 	}
 }
 
@@ -138,14 +139,14 @@ func (s *served) until(page string, wanted func(status int, content string) bool
 	s.Helper()
 	saved := time.Now()
 	for {
-		event := s.event()
+		checked := s.nextEvent()
 		status, content := s.get(page)
 		if !wanted(status, content) {
 			continue
 		}
 		took := time.Since(saved)
-		if event == "reload" && status == http.StatusOK {
-			s.await("findings")
+		if !checked && status == http.StatusOK {
+			s.awaitCheck()
 		}
 		return took
 	}
