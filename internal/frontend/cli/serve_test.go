@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"atelier/internal/base/longtest"
+	"atelier/internal/base/watch"
 	"atelier/internal/corpus/corpustest"
 )
 
@@ -154,7 +156,18 @@ func (s *served) until(page string, wanted func(status int, content string) bool
 
 // TestServeFollowsDisk edits a corpus on disk, as editors and git do, and checks
 // that after each edit every page that is served is that of a fresh build.
-func TestServeFollowsDisk(t *testing.T) {
+func TestServeFollowsDisk(t *testing.T) { followDisk(t, true) }
+
+// TestServePolls does the same through the code that macOS and Windows use. Each edit waits for a poll, so a quick
+// run makes only the first two.
+func TestServePolls(t *testing.T) {
+	before := watch.UseNotifications
+	t.Cleanup(func() { watch.UseNotifications = before })
+	watch.UseNotifications = false
+	followDisk(t, longtest.Enabled())
+}
+
+func followDisk(t *testing.T, allEdits bool) {
 	dir := filepath.Join(t.TempDir(), "corpus")
 	docs := corpustest.Generate(9)
 	write := func() {
@@ -173,7 +186,7 @@ func TestServeFollowsDisk(t *testing.T) {
 	}
 	const topic, first = "domains/d000/topic-1.md", "domains/d000/first-principles.md"
 	inPlace := func(name, content string) { put(t, filepath.Join(dir, filepath.FromSlash(name)), content) }
-	for _, step := range []struct {
+	for i, step := range []struct {
 		name   string
 		change func()
 	}{
@@ -196,8 +209,10 @@ func TestServeFollowsDisk(t *testing.T) {
 		}},
 		{"everything made again", write},
 	} {
-		step.change()
-		s.equalsFreshBuild(step.name)
+		if allEdits || i < 2 {
+			step.change()
+			s.equalsFreshBuild(step.name)
+		}
 	}
 }
 
