@@ -11,6 +11,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"atelier/internal/base/fuzzy"
+	"atelier/internal/base/safefs"
 	"atelier/internal/base/source"
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -76,6 +77,9 @@ func Add(c *corpus.Corpus, fsys fs.FS, file source.Change) ([]source.Change, err
 	if !slices.ContainsFunc(c.Config.Collections, belongs) {
 		collections := strings.Join(c.Config.Collections, ", ")
 		return nil, fmt.Errorf("%s isn't in any collection (%s); nothing was written", file.Path, collections)
+	}
+	if err := safefs.RequireSpelling(fsys, file.Path); err != nil {
+		return nil, err
 	}
 	if isWritten(fsys, file) && lacksRow(c, file.Path) {
 		return nil, nil
