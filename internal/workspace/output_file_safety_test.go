@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"atelier/internal/base/safefs"
 )
 
 // TestOutputFromLinkedFolder starts in a link to a folder of the corpus, whose parent isn't the corpus root.
@@ -16,5 +18,24 @@ func TestOutputFromLinkedFolder(t *testing.T) {
 	t.Chdir(link)
 	if err := snapshot(t, open(t, Options{Dir: ".."})).CheckNotInput("../README.md"); err == nil {
 		t.Error("an export may overwrite README.md")
+	}
+	if name, inside := safefs.RelPath(dir, "../new.md"); name != "new.md" || !inside {
+		t.Errorf("../new.md is %q in the corpus", name)
+	}
+}
+
+// TestOutputWithAnotherName uses hard links, which give a file a second name on any file system.
+func TestOutputWithAnotherName(t *testing.T) {
+	files := map[string]string{"README.md": "# Rules\n", "atelier.yaml": "exclude: [list.md]\n", "list.md": "# Export\n"}
+	dir := folderWith(t, files)
+	s := snapshot(t, open(t, Options{Dir: dir}))
+	for name, isInput := range map[string]bool{"README.md": true, "atelier.yaml": true, "list.md": false} {
+		other := filepath.Join(dir, name+".other")
+		if err := os.Link(filepath.Join(dir, name), other); err != nil {
+			t.Skip(err)
+		}
+		if err := s.CheckNotInput(other); (err != nil) != isInput {
+			t.Errorf("another name of %s: got %v", name, err)
+		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"atelier/internal/base/diag"
 	"atelier/internal/base/plaintext"
+	"atelier/internal/base/safefs"
 	"atelier/internal/base/xslices"
 	"atelier/internal/check/report"
 	"atelier/internal/workspace"
@@ -22,10 +23,11 @@ type outputFile struct{ format, file string }
 // parseOutputs validates the values of --output before any work is done.
 func (o *checkOptions) parseOutputs() ([]outputFile, error) {
 	var out []outputFile
-	formats := map[string]string{} // by absolute path
+	formats := map[string]string{} // by absolute path, without case, because some file systems ignore it
 	for _, text := range o.outputs {
 		format, file, _ := strings.Cut(text, "=")
 		full, _ := filepath.Abs(file) // workspace.CheckOutputPath reports a missing folder
+		full = safefs.FoldName(full)
 		switch {
 		case format == "" || file == "":
 			return nil, fmt.Errorf("--output takes FORMAT=FILE, not %q", text)
