@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"fmt"
+	"os"
 	"testing"
 )
 
@@ -24,5 +25,13 @@ func TestMermaidChecksum(t *testing.T) {
 	}
 	if !bytes.Contains(script, []byte(`version:"`+mermaidVersion+`"`)) {
 		t.Errorf("the script isn't version %s", mermaidVersion)
+	}
+}
+
+// TestMermaidLicenses checks that a release has the licenses for this version of the script.
+func TestMermaidLicenses(t *testing.T) {
+	licenses, err := os.ReadFile("mermaid-libraries-license.txt")
+	if err != nil || !bytes.HasPrefix(licenses, []byte("The libraries in Mermaid "+mermaidVersion+"\n")) {
+		t.Errorf("run .ci/mermaid-licenses %s", mermaidVersion)
 	}
 }

@@ -126,6 +126,7 @@ func (tr *trial) release(t *testing.T) {
 	write(t, filepath.Join(bin, tr.archive), tr.get(t, files+tr.archive))
 	tr.run(t, bin, "tar", "-xzf", tr.archive)
 	wantText(t, tr.run(t, bin, tr.atelier, "version"), "atelier "+tag+"\n")
+	wantText(t, read(t, bin+"/THIRD-PARTY-LICENSES"), "==== Go\n", "==== github.com/yuin/goldmark\n", "==== geist\n")
 }
 
 func (tr *trial) releaseJob(t *testing.T, ref string) job {
