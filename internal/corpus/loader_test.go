@@ -3,7 +3,9 @@ package corpus_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"atelier/internal/base/config"
@@ -94,5 +96,34 @@ func TestLoadRefusesTooMuchText(t *testing.T) {
 	cfg.MaxMegabytes = 2
 	if _, err := corpus.Load(t.Context(), fsys, cfg); err != nil {
 		t.Error(err)
+	}
+}
+
+// canceledLater is a context that is canceled after some calls of Err.
+type canceledLater struct {
+	context.Context
+	calls atomic.Int64 // that are left
+}
+
+func (c *canceledLater) Err() error {
+	if c.calls.Add(-1) < 0 {
+		return context.Canceled
+	}
+	return nil
+}
+
+// TestCanceledLoadReturnsNoCorpus cancels a load at each point where it asks. A corpus would lack references.
+func TestCanceledLoadReturnsNoCorpus(t *testing.T) {
+	files := corpustest.FS(corpustest.Generate(9))
+	for calls := int64(0); ; calls++ {
+		ctx := &canceledLater{Context: t.Context()}
+		ctx.calls.Store(calls)
+		c, err := new(corpus.Loader).Load(ctx, files, &filetree.Selection{Config: config.Default()})
+		if ctx.calls.Load() >= 0 && err == nil {
+			return // the load ended first
+		}
+		if c != nil || !errors.Is(err, context.Canceled) {
+			t.Fatalf("after %d calls, the error is %v", calls, err)
+		}
 	}
 }

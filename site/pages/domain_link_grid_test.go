@@ -19,3 +19,13 @@ func TestLinkGridMarksBackLinks(t *testing.T) {
 		}
 	}
 }
+
+// TestLinkGridSkipsPlannedDocuments has a link between domains whose target has no page yet.
+func TestLinkGridSkipsPlannedDocuments(t *testing.T) {
+	text := strings.Replace(Large, "Every wait ends,", "Unlike in `domains/sample/later.md`, every wait ends,", 1)
+	text = strings.Replace(text, "\n\n## Requirements", "\n| P3 | Later | pending | `domains/sample/later.md` |\n\n## Requirements", 1)
+	grid := Only(t, PageOf(t, Build(t, Archive(text)), "domains.html"), "table", "class", "link-grid")
+	if got := strings.Join(xslices.Map(Find(grid, "td", "", ""), TextOf), "|"); got != "||2|" {
+		t.Errorf("the cells are %q", got)
+	}
+}
