@@ -12,10 +12,16 @@ type Status uint8
 
 // The statuses of references.
 const (
+	// Resolved means that the target exists. The reference can still have a [Problem].
 	Resolved Status = iota + 1
+	// Planned means that the target doesn't exist yet, but the manifest or the roadmap plans it.
 	Planned
+	// Dangling means that the target is neither there nor planned.
 	Dangling
+	// Unregistered means that the corpus has nothing to look the name up in, such as a register for the prefix of
+	// an id, a core document, or the named domain.
 	Unregistered
+	// External means that the target isn't checked, as with a link to another website.
 	External
 )
 
@@ -66,25 +72,40 @@ type Problem uint8
 
 // The problems of references.
 const (
+	// NoProblem doesn't imply that the target exists. For example, a Bare path may dangle without a problem.
 	NoProblem Problem = iota
+	// NoTarget means that nothing has the path or the name.
 	NoTarget
+	// NoAnchor means that the document or the domain exists, but lacks the anchor, section, pattern, or principle.
 	NoAnchor
+	// WrongCasePath means that the path differs from a file's only in case or Unicode normalization. The reference
+	// dangles, and Correction has the right path.
 	WrongCasePath
+	// WrongCaseAnchor means that the fragment differs from an anchor only in case. The reference is still resolved,
+	// and Correction has the right anchor.
 	WrongCaseAnchor
+	// Outside means that the path leaves the corpus root, directly or through a symbolic link. A URL of a local
+	// file has this problem too.
 	Outside
+	// NotPublished means that the target exists, but the site can't link to it. UnpublishedReason says why.
 	NotPublished
+	// NoScheme means that a destination looks like a host or an email address, but has no https: or mailto:.
 	NoScheme
+	// NotInRepository means that the target is on this disk, but not in other clones, for example because git
+	// ignores it.
 	NotInRepository
 )
 
 // A Reference is a mention or link, and what it names.
 type Reference struct {
+	// From is the document that has the reference.
 	From *Document
 	// Exactly one of Mention and Link is set.
 	Mention *parse.Mention
 	Link    *parse.Link
-	Span    source.Span
-	Text    string
+	// Span and Text are the mention with any domain before it, or the destination of the link.
+	Span source.Span
+	Text string
 	// Path is the resolved path of the target, even if it doesn't exist.
 	Path string
 	// Target is the target document, or nil.
@@ -92,7 +113,8 @@ type Reference struct {
 	// UnpublishedReason is the reason why the site doesn't publish Path, or "".
 	UnpublishedReason string
 	// Anchor is the fragment in the target, without "#".
-	Anchor      string
+	Anchor string
+	// Principle, Core, and AntiPattern are the definition that the reference names, or nil.
 	Principle   *Principle
 	Core        *Core
 	AntiPattern *AntiPattern
@@ -111,18 +133,26 @@ type Reference struct {
 	// scope is the domain that the text names for a number, or nil.
 	scope *scope
 
-	Kind    ReferenceKind
-	Role    Role
+	// Kind says what the text names. For a Markdown or HTML link, it is always ToLink.
+	Kind ReferenceKind
+	// Role says where the reference is, such as in a trace row or in a derivation header.
+	Role Role
+	// Status says whether the target exists, and Problem what is wrong. Either can be bad without the other.
 	Status  Status
 	Problem Problem
 	// Asset is set if Path is a published file that isn't a document.
-	Asset     bool
+	Asset bool
+	// Generated is set if the reference is in a generated block. Most rules skip it, because its source has the
+	// same mistake.
 	Generated bool
 	// InLink is set if the mention is inside a link to the same target.
 	InLink bool
 	// Unverifiable means that the target is outside of what atelier reads, so the link may work.
 	Unverifiable bool
-	Bare         bool
+	// Bare marks text that may not be meant as a reference: a path in running text, a short path in a code span such
+	// as `api/rest`, or "api Pattern 5". If such a path has no target, it has a Problem only if it can't be ordinary
+	// words. See [resolver.bare]. Bare has nothing to do with a number without a domain, or a URL without brackets.
+	Bare bool
 	// usesLabel marks a reference link, and definesLabel its definition, which rules check.
 	usesLabel, definesLabel bool
 	// CrossLink marks a path after the word "cross-link".
