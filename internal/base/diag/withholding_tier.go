@@ -6,10 +6,11 @@ type Tier uint8
 
 // The tiers, from the first to the last.
 const (
-	// TierSource is about files that can't be read, or that are empty.
+	// TierSource is about files that can't be read, are empty, or have a merge conflict or a repeated paragraph.
+	// An error withholds all findings of later tiers in its file.
 	TierSource Tier = iota + 1
 	// TierIndependent is about details that nothing depends on, such as raw HTML.
-	// Its errors withhold nothing, and only a file that can't be read withholds its findings.
+	// Its errors withhold nothing, and only an error of TierSource withholds its findings.
 	TierIndependent
 	// TierStructure is about hidden text, and about malformed tables and rows. An error also withholds comparisons
 	// with other parts of its document.
