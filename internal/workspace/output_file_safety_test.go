@@ -10,14 +10,20 @@ import (
 
 // TestOutputFromLinkedFolder starts in a link to a folder of the corpus, whose parent isn't the corpus root.
 func TestOutputFromLinkedFolder(t *testing.T) {
-	dir := folderWith(t, map[string]string{"README.md": "# Rules\n", "notes/a.md": "# A\n"})
+	dir := folderWith(t, map[string]string{"atelier.yaml": "", "README.md": "# Rules\n", "notes/a.md": "# A\n"})
 	link := filepath.Join(t.TempDir(), "link")
 	if err := os.Symlink(filepath.Join(dir, "notes"), link); err != nil {
 		t.Skip(err)
 	}
 	t.Chdir(link)
-	if err := snapshot(t, open(t, Options{Dir: ".."})).CheckNotInput("../README.md"); err == nil {
-		t.Error("an export may overwrite README.md")
+	for _, root := range []string{"", ".."} {
+		w := open(t, Options{Dir: root})
+		if err := snapshot(t, w).CheckNotInput("../README.md"); err == nil {
+			t.Errorf("with the root %q, an export may overwrite README.md", root)
+		}
+		if got := w.DisplayPath("README.md"); got != "../README.md" {
+			t.Errorf("with the root %q, README.md is shown as %s", root, got)
+		}
 	}
 	if name, inside := safefs.RelPath(dir, "../new.md"); name != "new.md" || !inside {
 		t.Errorf("../new.md is %q in the corpus", name)
