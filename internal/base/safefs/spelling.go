@@ -46,7 +46,7 @@ func spellAbsolute(name string) string {
 func spellEntry(fsys fs.FS, dir, name string) string {
 	for _, variant := range []string{strings.ToUpper(name), strings.ToLower(name), name} {
 		if _, err := fs.Lstat(fsys, path.Join(dir, variant)); err != nil {
-			return name // the case matters here, or there is no such entry
+			return name // the case matters here, or the entry doesn't exist
 		}
 	}
 	entries, _ := fs.ReadDir(fsys, dir) // without a listing, the name stays

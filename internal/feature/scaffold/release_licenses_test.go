@@ -10,7 +10,7 @@ import (
 	"testing/fstest"
 )
 
-// goWithOneModule stands in for Go. It names its own folder as GOROOT, and one module that only Windows needs.
+// goWithOneModule is a fake go command. It names its own folder as GOROOT, and one module that only Windows needs.
 const goWithOneModule = `#!/bin/sh
 here=$(dirname "$0")
 if [ "$1" = env ]; then echo "$here"; elif [ "$GOOS" = windows ]; then echo "example.org/tea $here/a module"; fi
