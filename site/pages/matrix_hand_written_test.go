@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"atelier/internal/base/xslices"
 	. "atelier/site/sitetest"
 )
 
@@ -49,6 +50,39 @@ Give each queue a limit. This derives from C1.
 		}
 		if !strings.Contains(text, test.kept) || strings.Count(text, "Queues are Bounded") != 1 {
 			t.Errorf("%q: the page has %q", test.table, text)
+		}
+	}
+}
+
+func TestContentsOfTheMatrixFollowThePage(t *testing.T) {
+	const (
+		corpus = `-- domains/faults/first-principles.md --
+# Faults
+
+### P1. Faults are Values
+-- domains/queues/first-principles.md --
+# Queues
+
+### P1. Queues are Bounded
+This derives from C1.
+-- matrix/principles-matrix.md --
+# Matrix
+
+`
+		rows    = "| Domain | Rule | Core |\n|-|-|-|\n| faults | P1 | C1 |\n\n"
+		block   = "<!-- atelier:begin principles-matrix -->\n<!-- atelier:end -->\n\n"
+		summary = "## Summary\n\nNo gaps.\n\n"
+	)
+	for text, want := range map[string]string{
+		"## Faults\n\n" + rows + block + summary: "Faults Queues Summary",
+		"## Faults\n\n" + rows + summary + block: "Faults Summary Queues",
+		"## Faults\n\n" + rows + summary:         "Faults Summary Queues",
+		rows + block + summary:                   "Queues Summary",
+	} {
+		page := PageOf(t, Build(t, Archive(corpus+text)), "matrix/principles-matrix.html")
+		contents := Find(page, "nav", "aria-label", "On this page")[0]
+		if got := strings.Join(xslices.Map(Find(contents, "a", "", ""), TextOf), " "); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
 		}
 	}
 }
