@@ -34,4 +34,5 @@ var Checks = check.Catalog{
 			Corpus:   matrixMissingDomain,
 		},
 	},
+	Extensions: map[string]func(*check.Pass){"trace/coverage-claim": outdatedText},
 }
