@@ -30,12 +30,18 @@ func (d *Document) CodePaths() []string {
 }
 
 // Scope returns the globs of the code that a domain applies to. Without any, it applies to all source files.
-// The setting "paths" takes precedence over [Document.CodePaths].
+// The setting "paths" takes precedence over [Document.CodePaths]. See also [Domain.IsForAllCode].
 func (c *Corpus) Scope(d *Domain) []string {
 	if globs := c.ConfiguredPaths(d); len(globs) > 0 {
 		return globs
 	}
 	return d.First.CodePaths()
+}
+
+// IsForAllCode reports whether a domain isn't a language, and has no paths of its own. The checklist for a change
+// applies such a domain to all source files, even if the setting "paths" gives it a [Corpus.Scope].
+func (d *Domain) IsForAllCode() bool {
+	return d.First.corpus.LanguageOf(d.First) == nil && len(d.First.CodePaths()) == 0
 }
 
 // ConfiguredPaths returns the globs that the setting "paths" maps to a domain.
