@@ -42,7 +42,11 @@ func (t *Tree) addHiddenRoadmap(sel *Selection) {
 	if !config.Hidden(name) || UnreadReason(sel, name) != "" || slices.Contains(t.Documents, name) {
 		return
 	}
-	if info, err := fs.Lstat(t.fsys, name); err == nil && !info.IsDir() {
+	switch info, err := fs.Lstat(t.fsys, name); {
+	case err != nil, info.IsDir():
+	case lacksContent(sel, name, info.Mode()):
+		t.Ignored = append(t.Ignored, name)
+	default:
 		t.document(name, fs.FileInfoToDirEntry(info))
 	}
 }
