@@ -86,3 +86,14 @@ This derives from C1.
 		}
 	}
 }
+
+// Some screen readers don't speak the head of a column.
+func TestMarkedCellNamesItsCorePrinciple(t *testing.T) {
+	const principles = "-- domains/queues/first-principles.md --\n# Queues\n\n### P1. Queues are Bounded\n" +
+		"This derives from C8 and C1.\n"
+	page := PageOf(t, Build(t, Archive(principles)), "matrix/principles-matrix.html")
+	cells := xslices.Map(Find(Find(page, "table", "class", "matrix")[0], "td", "", ""), TextOf)
+	if got, want := strings.Join(cells, "|"), "also a reason: C1|main reason: C8"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
