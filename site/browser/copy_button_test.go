@@ -22,7 +22,8 @@ func (b *tab) copied(button string) string {
 	eval[bool](b, `(() => {
 		const button = `+button+`;
 		window.copyResult = new Promise((resolve) => {
-			new MutationObserver(() => resolve(button.textContent.trim())).observe(button, { childList: true, subtree: true });
+			const report = () => resolve([button, document.querySelector("body > [role=status]")].map((e) => e.textContent.trim()).join(", "));
+			new MutationObserver(report).observe(button, { childList: true, subtree: true });
 		});
 		button.scrollIntoView({ block: "center" });
 		button.focus();
@@ -30,9 +31,11 @@ func (b *tab) copied(button string) string {
 	})()`)
 	b.check("the button can be seen when it has the focus", `getComputedStyle(document.activeElement).opacity === "1"`)
 	b.press(enter)
-	if label := eval[string](b, `copyResult`); label != "Copied" {
-		b.t.Fatalf("the button says %q, want Copied", label)
+	if labels := eval[string](b, `copyResult`); labels != "Copied, Copied" {
+		b.t.Fatalf("the button and the status for screen readers say %q, want Copied in both", labels)
 	}
+	b.check("that status doesn't lengthen the page",
+		`document.querySelector("body > [role=status]").getBoundingClientRect().bottom <= document.body.getBoundingClientRect().bottom`)
 	b.check("the button keeps the focus", `document.activeElement.matches("[data-copy]")`)
 	eval[bool](b, `(() => {
 		const area = document.createElement("textarea");
