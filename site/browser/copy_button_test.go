@@ -34,8 +34,7 @@ func (b *tab) copied(button string) string {
 	if labels := eval[string](b, `copyResult`); labels != "Copied, Copied" {
 		b.t.Fatalf("the button and the status for screen readers say %q, want Copied in both", labels)
 	}
-	b.check("that status doesn't lengthen the page",
-		`document.querySelector("body > [role=status]").getBoundingClientRect().bottom <= document.body.getBoundingClientRect().bottom`)
+	b.check("that status is above the footer, so it adds no page to a print", `!!document.querySelector("body > [role=status] ~ footer")`)
 	b.check("the button keeps the focus", `document.activeElement.matches("[data-copy]")`)
 	eval[bool](b, `(() => {
 		const area = document.createElement("textarea");
