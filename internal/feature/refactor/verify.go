@@ -150,6 +150,6 @@ func (p *Plan) isReplaced(ref *corpus.Reference) bool {
 	}
 	s := ref.Mention.Block.Section
 	inRenamedTitle := s != nil && s.Block == ref.Mention.Block && p.headings[s] != "" &&
-		ref.Mention.Start < len(s.Title)
+		s.Block.Prose.SpanOf(s.Title).Contains(ref.Mention.Span.Start)
 	return inRenamedTitle || p.isDeleted(ref.From.File, ref.Mention.Span.Start)
 }
