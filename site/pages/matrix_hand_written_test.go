@@ -87,6 +87,28 @@ This derives from C1.
 	}
 }
 
+func TestContentsOfAMatrixWithoutADocument(t *testing.T) {
+	const corpus = `-- domains/faults/first-principles.md --
+# Faults
+
+### P1. Faults are Values
+This derives from C1.
+-- domains/queues/first-principles.md --
+# Queues
+
+### P1. Queues are Bounded
+This derives from C1.
+`
+	page := PageOf(t, Build(t, Archive(corpus)), "matrix/principles-matrix.html")
+	var entries []string
+	for _, contents := range Find(page, "nav", "aria-label", "On this page") {
+		entries = xslices.Map(Find(contents, "a", "", ""), TextOf)
+	}
+	if got := strings.Join(entries, " "); got != "Faults Queues" {
+		t.Errorf("got %q", got)
+	}
+}
+
 // Some screen readers don't speak the head of a column.
 func TestMarkedCellNamesItsCorePrinciple(t *testing.T) {
 	const principles = "-- domains/queues/first-principles.md --\n# Queues\n\n### P1. Queues are Bounded\n" +
