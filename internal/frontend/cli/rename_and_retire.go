@@ -38,7 +38,7 @@ the command is interrupted, run it again to finish.`,
   atelier rename domains/errors/retries.md domains/errors/backoff.md
   atelier rename domains/errors domains/failures
   atelier rename stacked-retries nested-retries --dry-run`,
-		Annotations: map[string]string{exitOne: "a reference would lose its target"},
+		Annotations: map[string]string{exitOne: "a reference would lose its target, or your text would be damaged"},
 		Args:        cobra.ExactArgs(2),
 		RunE: runE(func(ctx context.Context, args []string) error {
 			return o.run(ctx, "rename", args, func(s *workspace.Snapshot) (refactor.Operation, error) {
@@ -62,7 +62,7 @@ which is never used again.
 With --into, its citations and violations move to another principle. Without
 --into, you must remove the citations first.`,
 		Example:     `  atelier retire errors/P5 --why "P4 covers it" --into errors/P4`,
-		Annotations: map[string]string{exitOne: "the principle is still cited"},
+		Annotations: map[string]string{exitOne: "the principle is still cited, or other text would be damaged"},
 		Args:        cobra.ExactArgs(1),
 		PreRunE:     requireValues("into"),
 		RunE: runE(func(ctx context.Context, args []string) error {
