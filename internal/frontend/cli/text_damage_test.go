@@ -66,6 +66,7 @@ var editKinds = []editKind{
 	{"listed title", "rename " + sellersFile + "#corn-sellers Farms", manifestFile, "| `" + sellersFile + "` | «Corn Sellers» |"},
 	{"listed path", "rename " + sellersFile + " domains/mill/farms.md", manifestFile, "| «" + sellersFile + "» | Sellers |"},
 	{"former name", "retire mill/P2 --why Same --into P3", manifestFile, formerHead + "| mill P4 | «mill P2» | Same |"},
+	{"renaming back", "rename " + sellersFile + " domains/mill/farms.md", manifestFile, formerHead + "{| domains/mill/farms.md | }«" + sellersFile + "»{ | |}"},
 	{"merged citation", "retire mill/P2 --why Same --into P3", notesFile, "See {P2} («Stones get Dressed») for more."},
 	{"merged list", "retire mill/P2 --why Same --into P3", notesFile, "## Care (P3{, }«P2»{, }P1)"},
 	{"retired section", "retire oven/P3 --why Gone", ovenFile, "### P2. Doors\nUse «good bolts».\n\n{### P3. Racks}\n§\n### P4. Lamps\nTest."},
