@@ -86,3 +86,17 @@ func TestPipesInCode(t *testing.T) {
 		}
 	}
 }
+
+func TestNewRowStaysInItsContainer(t *testing.T) {
+	for text, want := range map[string]string{
+		"| A |\n|---|\n":           "| 1 |",
+		"> | A |\n> |---|\n":       "> | 1 |",
+		"- | A |\n  |---|\n":       "  | 1 |",
+		"> 1. | A |\n>    |---|\n": ">    | 1 |",
+	} {
+		d := Bytes("a.md", []byte(text))
+		if got := d.Tables[0].NewRow(d.File, func(int) string { return "1" }); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
