@@ -17,7 +17,7 @@ import (
 	"atelier/internal/base/plaintext"
 )
 
-var update = flag.Bool("update", false, "write the generated pages")
+var update = flag.Bool("update", false, "write the generated pages, and the records of TestNoCommandDamagesText")
 
 // TestGeneratedPages checks that the pages about commands and settings are up to date.
 // With -update, it writes them.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -155,27 +156,63 @@ func (d decoration) isIntactIn(text string) bool {
 	return d.isWords && !strings.ContainsAny(text, remains)
 }
 
+// TestNoCommandDamagesText also compares a record of the trials with a file in testdata. So it fails if a command adds
+// other words, or refuses more often. To accept such a change, run it with -update, both as a quick and as a long test.
 func TestNoCommandDamagesText(t *testing.T) {
 	t.Setenv("PATH", "") // so that no command waits for git
-	for _, kind := range editKinds {
+	path := "testdata/text_damage_quick.txt"
+	if longtest.Enabled() {
+		path = "testdata/text_damage_long.txt"
+	}
+	recorded := strings.Split(read(t, path), "\n")
+	records := make([]string, len(editKinds))
+	if *update {
+		t.Cleanup(func() { put(t, path, strings.Join(records, "\n")+"\n") })
+	}
+	for i, kind := range editKinds {
 		t.Run(kind.name, func(t *testing.T) {
 			t.Parallel()
-			marked := toDecorate.FindString(kind.text)
-			if !kind.try(t, marked, decoration{}) {
-				t.Fatal("the command doesn't edit the plain text, so this kind tests nothing")
-			}
-			for _, d := range decorations[:longtest.Size(3, len(decorations))] {
-				for position, decorated := range d.positions(removeMarks(marked)) {
-					t.Run(d.name+" "+position, func(t *testing.T) { kind.try(t, decorated, d) })
-				}
+			records[i] = kind.tryAll(t)
+			if !*update && !slices.Contains(recorded, records[i]) {
+				t.Errorf("%s doesn't have this line:\n%s", path, records[i])
 			}
 		})
 	}
 }
 
+// tryAll runs the trials of a kind. It returns their record, such as "heading: 9 of 12 decorated trials edit; added:
+// Rates". The record repeats a word if one trial adds it several times.
+func (kind editKind) tryAll(t *testing.T) string {
+	marked := toDecorate.FindString(kind.text)
+	hasChanged, mostAdded := kind.try(t, marked, decoration{})
+	if !hasChanged {
+		t.Fatal("the command doesn't edit the plain text, so this kind tests nothing")
+	}
+	trials, edits := 0, 0
+	for _, d := range decorations[:longtest.Size(3, len(decorations))] {
+		for position, decorated := range d.positions(removeMarks(marked)) {
+			t.Run(d.name+" "+position, func(t *testing.T) {
+				hasChanged, added := kind.try(t, decorated, d)
+				trials++
+				if hasChanged {
+					edits++
+				}
+				for text, count := range added {
+					mostAdded[text] = max(mostAdded[text], count)
+				}
+			})
+		}
+	}
+	record := fmt.Sprintf("%s: %d of %d decorated trials edit; added:", kind.name, edits, trials)
+	for _, text := range slices.Sorted(maps.Keys(mostAdded)) {
+		record += strings.Repeat(" "+text, mostAdded[text])
+	}
+	return record
+}
+
 // try runs the command on a corpus with a decorated text, and checks each file. It reports whether that text's file has
-// changed. A command that refuses passes, because it changes nothing.
-func (kind editKind) try(t *testing.T, decorated string, d decoration) (hasChanged bool) {
+// changed, and returns the result of [addedTokens].
+func (kind editKind) try(t *testing.T, decorated string, d decoration) (hasChanged bool, added map[string]int) {
 	text := toDecorate.ReplaceAllLiteralString(kind.text, decorated) + "\n"
 	if !strings.Contains(text, "§") {
 		text += "§"
@@ -203,7 +240,32 @@ func (kind editKind) try(t *testing.T, decorated string, d decoration) (hasChang
 	if now := after[kind.path]; !d.isIntactIn(now) {
 		t.Errorf("the decoration is damaged. The file was:\n%s\nIt is:\n%s\n%s", before, now, output)
 	}
-	return after[kind.path] != before
+	return after[kind.path] != before, addedTokens(files, after)
+}
+
+var (
+	token = regexp.MustCompile(`\w+|[^\w\s|]`)
+	// generated matches a generated block, or a new table of former names.
+	generated = regexp.MustCompile(`(?s:<!-- atelier:begin .*?<!-- atelier:end -->)|## Former Names\n\n.*\n\| --- .*(\n\|.*)*`)
+)
+
+// addedTokens counts the words and signs that some marked files have gained. It leaves out what atelier generates.
+func addedTokens(marked, after map[string]string) map[string]int {
+	counts := map[string]int{}
+	for path, content := range after {
+		if _, existed := marked[path]; existed || !strings.HasPrefix(path, "matrix/") {
+			for _, t := range token.FindAllString(generated.ReplaceAllString(content, ""), -1) {
+				counts[t]++
+			}
+		}
+	}
+	for _, content := range marked {
+		for _, t := range token.FindAllString(removeMarks(content), -1) {
+			counts[t]--
+		}
+	}
+	maps.DeleteFunc(counts, func(_ string, count int) bool { return count <= 0 })
+	return counts
 }
 
 // firstLost returns the first part of a marked text that a new text lacks, or "". The parts must keep their order and
