@@ -2,6 +2,7 @@ package review
 
 import (
 	"slices"
+	"strings"
 
 	"atelier/internal/base/xslices"
 	"atelier/internal/corpus"
@@ -9,17 +10,21 @@ import (
 
 // A Filter selects what matches all its fields. Empty fields match everything.
 type Filter struct {
-	// Domains has names. In Principles, "P6" applies to all selected domains, and "messaging/P6" to one.
-	Domains, Principles []string
+	// Domains has the names of domains and of languages.
+	Domains []string
+	// Principles has ids. "P6" applies to all selected domains, and "messaging/P6" to one.
+	Principles []string
 	// Documents has paths. A document selects its violations, their principles, and the principles that it defines.
 	Documents []string
 	// Change selects the principles that apply to its files, and the exceptions that cover one of these files.
 	Change *Change
 }
 
-// A selection is a [Filter] with resolved names. An empty set allows everything.
+// A selection is a [Filter] with resolved names. An empty set of principles or of documents allows everything.
 type selection struct {
+	// domains and languages are the named sections. A language with principles counts as its domain.
 	domains    map[*corpus.Domain]bool
+	languages  map[*corpus.Language]bool
 	principles map[*corpus.Principle]bool
 	documents  map[*corpus.Document]bool
 	change     *Change
@@ -27,20 +32,30 @@ type selection struct {
 
 func allows[T comparable](set map[T]bool, element T) bool { return len(set) == 0 || set[element] }
 
+// allowsDomain reports whether the filter names a domain, or names no section at all.
+func (chosen selection) allowsDomain(d *corpus.Domain) bool {
+	return chosen.domains[d] || len(chosen.domains)+len(chosen.languages) == 0
+}
+
+// isWholeChange reports whether the filter has a change, and nothing that narrows it.
+func (chosen selection) isWholeChange() bool {
+	names := len(chosen.domains) + len(chosen.languages) + len(chosen.principles) + len(chosen.documents)
+	return chosen.change != nil && names == 0
+}
+
 func (s *RuleSet) selection(f Filter) (selection, error) {
 	c := s.Corpus
 	chosen := selection{
 		domains:    map[*corpus.Domain]bool{},
+		languages:  map[*corpus.Language]bool{},
 		principles: map[*corpus.Principle]bool{},
 		documents:  map[*corpus.Document]bool{},
 		change:     f.Change,
 	}
 	for _, name := range f.Domains {
-		d := c.DomainByName(name)
-		if d == nil {
-			return selection{}, &UnknownError{"domain", name, xslices.Map(c.Domains, c.DomainKey)}
+		if err := chosen.addSection(c, name); err != nil {
+			return selection{}, err
 		}
-		chosen.domains[d] = true
 	}
 	for _, path := range f.Documents {
 		d := c.Document(path)
@@ -65,6 +80,41 @@ func (s *RuleSet) selection(f Filter) (selection, error) {
 		}
 	}
 	return chosen, nil
+}
+
+// addSection adds the domain with a name, or else the language. The error is an [UnknownError].
+func (chosen selection) addSection(c *corpus.Corpus, name string) error {
+	domain := c.DomainByName(name)
+	language := c.LanguageByName(name)
+	switch {
+	case domain != nil:
+		chosen.domains[domain] = true
+	case language == nil || c.DomainByName(strings.ToLower(name)) != nil: // "SQL" may be meant as the domain sql
+		languages := xslices.Map(c.Languages(), func(l *corpus.Language) string { return l.Name })
+		return &UnknownError{"domain", name, unique(append(xslices.Map(c.Domains, c.DomainKey), languages...))}
+	case language.Domain != nil:
+		chosen.domains[language.Domain] = true
+	default:
+		chosen.languages[language] = true
+	}
+	return nil
+}
+
+// otherLanguageDocuments returns the documents of the languages that don't apply to the change. If the filter names a
+// language with only guides, it adds the guides of the other such languages.
+func (chosen selection) otherLanguageDocuments(c *corpus.Corpus) map[*corpus.Document]bool {
+	others := map[*corpus.Document]bool{}
+	if chosen.change != nil {
+		others = chosen.change.otherLanguageDocuments(c)
+	}
+	for _, l := range c.Languages() {
+		if len(chosen.languages) > 0 && l.Domain == nil && !chosen.languages[l] {
+			for _, guide := range l.Guides {
+				others[guide] = true
+			}
+		}
+	}
+	return others
 }
 
 // includes reports whether one of the chosen documents has a violation. An anti-pattern belongs to its
