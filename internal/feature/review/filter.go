@@ -89,7 +89,7 @@ func (chosen selection) addSection(c *corpus.Corpus, name string) error {
 	switch {
 	case domain != nil:
 		chosen.domains[domain] = true
-	case language == nil || c.DomainByName(strings.ToLower(name)) != nil: // "SQL" may be meant as the domain sql
+	case language == nil || mayNameDomain(c, name):
 		languages := xslices.Map(c.Languages(), func(l *corpus.Language) string { return l.Name })
 		return &UnknownError{"domain", name, unique(append(xslices.Map(c.Domains, c.DomainKey), languages...))}
 	case language.Domain != nil:
@@ -98,6 +98,11 @@ func (chosen selection) addSection(c *corpus.Corpus, name string) error {
 		chosen.languages[language] = true
 	}
 	return nil
+}
+
+// mayNameDomain reports whether a name is that of a domain, or may be meant as one, like "SQL" for the domain sql.
+func mayNameDomain(c *corpus.Corpus, name string) bool {
+	return c.DomainByName(name) != nil || c.DomainByName(strings.ToLower(name)) != nil
 }
 
 // otherLanguageDocuments returns the documents of the languages that don't apply to the change. If the filter names a
