@@ -34,61 +34,79 @@ const minTypical = 0.3
 // layoutWords name the files and folders of any project, so they say nothing about a change.
 const layoutWords = "app cmd common internal lib main pkg src tmp util"
 
-// rankDomains sorts domains by their score for some lines, and then by name. It also sets their Words. A
-// domain has neither a score nor Words unless the lines have a word that is typical of it.
-func rankDomains(domains []*Domain, lines []string) {
-	linesWith := map[string]float64{} // by stem
-	spellings := map[string]string{}  // the first form of each stem in the lines
+// A guess says how well the words of a change fit a domain. Without words, they don't suggest the domain.
+type guess struct {
+	domain *Domain
+	words  []string // the reasons, the strongest first
+	score  float64  // comparable only with those of the same ranking
+}
+
+func byScore(a, b guess) int { return cmp.Compare(b.score, a.score) }
+
+// rankByText returns a guess for each domain, sorted by score, and then by name. A guess has neither a score nor words
+// unless the lines have a word that is typical of its domain.
+func rankByText(domains []*Domain, lines []string) []guess {
+	changed := stemsOf(lines)
+	vocabularies := xslices.Map(domains, func(d *Domain) vocabulary { return vocabularyOf(d.Domain) })
+	all := meanOf(vocabularies)
+	var guesses []guess
+	for i, d := range domains {
+		words, score := changed.compare(vocabularies[i], all)
+		guesses = append(guesses, guess{domain: d, words: words, score: score})
+	}
+	slices.SortFunc(guesses, func(a, b guess) int {
+		return cmp.Or(byScore(a, b), cmp.Compare(a.domain.Key, b.domain.Key))
+	})
+	return guesses
+}
+
+// changedStems are the words of a change, by their stems.
+type changedStems struct {
+	linesWith map[string]float64
+	spellings map[string]string // the first form in the lines
+}
+
+func stemsOf(lines []string) changedStems {
+	changed := changedStems{linesWith: map[string]float64{}, spellings: map[string]string{}}
 	for _, line := range lines {
 		var stems []string
 		for word := range splitWords(line) {
 			stem := wordStem(word)
 			stems = append(stems, stem)
-			spellings[stem] = cmp.Or(spellings[stem], word)
+			changed.spellings[stem] = cmp.Or(changed.spellings[stem], word)
 		}
 		for _, stem := range unique(stems) {
-			linesWith[stem]++
+			changed.linesWith[stem]++
 		}
 	}
 	for word := range strings.FieldsSeq(layoutWords) {
-		delete(linesWith, wordStem(word))
+		delete(changed.linesWith, wordStem(word))
 	}
-	all := vocabulary{counts: map[string]float64{}}
-	vocabularies := xslices.Map(domains, func(d *Domain) vocabulary { return vocabularyOf(d.Domain) })
-	for _, own := range vocabularies {
-		weight := math.Sqrt(own.total)
-		all.total += weight
-		for word, count := range own.counts {
-			all.counts[word] += weight * count / own.total
-		}
-	}
-	scores := map[*Domain]float64{}
-	for i, d := range domains {
-		own := vocabularies[i]
-		highest := math.Log(all.total / math.Sqrt(own.total))
-		terms := map[string]float64{}
-		typical := map[string]bool{}
-		for word := range own.counts {
-			if weight := math.Log(own.share(word) / all.share(word)); weight > 0 && linesWith[word] > 0 {
-				terms[word] = (1 + math.Log(linesWith[word])) * weight
-				typical[word] = weight >= minTypical*highest
-			}
-		}
-		words := largestFirst(terms)
-		reasons := xslices.Filter(words, func(word string) bool { return typical[word] })
-		if len(reasons) == 0 {
-			continue
-		}
-		for _, word := range words {
-			scores[d] += terms[word]
-		}
-		for _, word := range reasons[:min(len(reasons), maxReasons)] {
-			d.Words = append(d.Words, spellings[word])
+	return changed
+}
+
+// compare returns the words of the change that are most typical of a domain, as the change spells them, and the score
+// of that domain. own is its vocabulary, and all is the mean of all domains.
+func (changed changedStems) compare(own, all vocabulary) (words []string, score float64) {
+	highest := math.Log(all.total / math.Sqrt(own.total))
+	summands := map[string]float64{}
+	isTypical := map[string]bool{}
+	for stem := range own.counts {
+		if weight := math.Log(own.share(stem) / all.share(stem)); weight > 0 && changed.linesWith[stem] > 0 {
+			summands[stem] = (1 + math.Log(changed.linesWith[stem])) * weight
+			isTypical[stem] = weight >= minTypical*highest
 		}
 	}
-	slices.SortFunc(domains, func(a, b *Domain) int {
-		return cmp.Or(cmp.Compare(scores[b], scores[a]), cmp.Compare(a.Key, b.Key))
-	})
+	for _, stem := range largestFirst(summands) {
+		score += summands[stem]
+		if isTypical[stem] && len(words) < maxReasons {
+			words = append(words, changed.spellings[stem])
+		}
+	}
+	if words == nil {
+		return nil, 0
+	}
+	return words, score
 }
 
 // A vocabulary counts the words of a text by their stems.
@@ -98,6 +116,19 @@ type vocabulary struct {
 }
 
 func (v vocabulary) share(stem string) float64 { return v.counts[stem]/v.total + smoothing }
+
+// meanOf returns a vocabulary whose shares are p(w).
+func meanOf(vocabularies []vocabulary) vocabulary {
+	all := vocabulary{counts: map[string]float64{}}
+	for _, own := range vocabularies {
+		weight := math.Sqrt(own.total)
+		all.total += weight
+		for stem, count := range own.counts {
+			all.counts[stem] += weight * count / own.total
+		}
+	}
+	return all
+}
 
 var webURL = regexp.MustCompile(`https?://\S+`)
 
