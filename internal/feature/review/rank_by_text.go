@@ -39,6 +39,8 @@ type guess struct {
 	domain *Domain
 	words  []string // the reasons, the strongest first
 	score  float64  // comparable only with those of the same ranking
+	// isWeaker means that the guess isn't the best one, even if no other guess comes before it.
+	isWeaker bool
 }
 
 func byScore(a, b guess) int { return cmp.Compare(b.score, a.score) }
@@ -70,7 +72,7 @@ func stemsOf(lines []string) changedStems {
 	changed := changedStems{linesWith: map[string]float64{}, spellings: map[string]string{}}
 	for _, line := range lines {
 		var stems []string
-		for word := range splitWords(line) {
+		for word := range splitWords(line, minLetters) {
 			stem := wordStem(word)
 			stems = append(stems, stem)
 			changed.spellings[stem] = cmp.Or(changed.spellings[stem], word)
@@ -138,7 +140,7 @@ func vocabularyOf(domain *corpus.Domain) vocabulary {
 	for _, d := range domain.Documents {
 		count := func(start, end int) {
 			text := d.WithoutComments(source.Span{Start: start, End: max(start, end)})
-			for word := range splitWords(webURL.ReplaceAllString(text, "")) {
+			for word := range splitWords(webURL.ReplaceAllString(text, ""), minLetters) {
 				written[word]++
 			}
 		}
@@ -164,11 +166,12 @@ func largestFirst(values map[string]float64) []string {
 	})
 }
 
-// minLetters is the length of the shortest word and of the shortest stem.
+// minLetters is the length of the shortest word of a vocabulary, and of the shortest stem.
 const minLetters = 3
 
 // splitWords returns the runs of ASCII letters, split where the case changes: "HTTP" and "Server" for "HTTPServer".
-func splitWords(text string) iter.Seq[string] {
+// It leaves out those with fewer than minLength letters.
+func splitWords(text string, minLength int) iter.Seq[string] {
 	isUpper := func(i int) bool { return i < len(text) && 'A' <= text[i] && text[i] <= 'Z' }
 	isLower := func(i int) bool { return i < len(text) && 'a' <= text[i] && text[i] <= 'z' }
 	return func(yield func(string) bool) {
@@ -179,7 +182,7 @@ func splitWords(text string) iter.Seq[string] {
 				start = i + 1
 			case isLower(i + 1), isUpper(i) && isUpper(i+1) && !isLower(i+2): // the word continues
 			default:
-				if word := text[start : i+1]; len(word) >= minLetters && !yield(word) {
+				if word := text[start : i+1]; len(word) >= minLength && !yield(word) {
 					return
 				}
 				start = i + 1
