@@ -33,14 +33,31 @@ func TestSubjectTable(t *testing.T) {
 			}
 		}
 		for _, term := range s.terms {
-			if found, _ := s.termsIn(countPhrases([]string{term})); !slices.Contains(found, term) {
-				t.Errorf("the term %q can't match; write one or two words of ASCII letters, in lowercase", term)
+			for _, text := range spellings(term) {
+				if found, _ := s.termsIn(countPhrases([]string{text})); !slices.Contains(found, term) {
+					t.Errorf("the term %q doesn't match %q; write one or two words of ASCII letters, in lowercase", term, text)
+				}
 			}
 		}
 		if len(unique(s.terms)) < len(s.terms) {
 			t.Errorf("%s has a term twice", s.names[0])
 		}
 	}
+}
+
+// spellings returns a term in lowercase, in uppercase, and in mixed case. A term of one word changes its case at each
+// letter in turn, as in "gRPC", "GraphQL", and "SQLite".
+func spellings(term string) []string {
+	capitalized := func(word string) string { return strings.ToUpper(word[:1]) + word[1:] }
+	all := []string{term, strings.ToUpper(term)}
+	if first, second, isPair := strings.Cut(term, " "); isPair {
+		return append(all, first+strings.ToUpper(second), capitalized(first)+capitalized(second))
+	}
+	for i := 1; i < len(term); i++ {
+		start, end := term[:i], term[i:]
+		all = append(all, start+strings.ToUpper(end), capitalized(start)+capitalized(end), strings.ToUpper(start)+end)
+	}
+	return all
 }
 
 func TestSubjectsInManual(t *testing.T) {
