@@ -151,5 +151,5 @@ func skippedMessage(skipped []refactor.Place) string {
 	if len(places) > maxPlaces {
 		places = append(places[:maxPlaces], fmt.Sprintf("%d more", len(places)-maxPlaces))
 	}
-	return "Check these mentions, which weren't changed: " + plaintext.List(places, "and")
+	return "Check these mentions by hand: " + plaintext.List(places, "and")
 }
