@@ -8,8 +8,8 @@
 // and the [known.Baseline] afterwards, so ordinary rules ignore them. The rules that judge the comments and
 // the baseline themselves run in a later [Stage].
 //
-// Rules don't know about each other. To get one finding per mistake, an error withholds the
-// findings of later tiers at the same place: see [diag.Tier].
+// To get one finding per mistake, an error withholds the findings of later tiers at the same
+// place: see [diag.Tier]. If that isn't enough, a rule skips the mistakes that another one reports.
 //
 // A check never changes the corpus, so several can run at once, each with its own baseline. The
 // result doesn't depend on the number of processors.
