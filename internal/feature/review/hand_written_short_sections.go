@@ -30,12 +30,18 @@ func bySection(parts []part) (sections []*sectionText) {
 
 // shortSections returns the sections of a file that the list for a change shortens to one bullet each. These are for
 // domains that the change seems unrelated to. That guess can be wrong, so they keep all their text.
+// If a section of a domain stays as written, so do its subsections, because its text may be a condition for them.
 func shortSections(sections []*sectionText, unrelated map[*corpus.Domain]bool) map[*sectionText]bool {
 	const minShortSections = 3 // fewer wouldn't make up for their heading and their checkbox
 	isRelated := func(d *corpus.Domain) bool { return !unrelated[d] }
+	var kept *parse.Section // the outermost heading of the latest sections that stay
 	short := map[*sectionText]bool{}
 	for _, s := range sections {
-		if s.domain != "" && !slices.ContainsFunc(s.chosenBy, isRelated) && s.fitsOneBullet() {
+		switch {
+		case s.domain == "", slices.Contains(s.headings, kept):
+		case slices.ContainsFunc(s.chosenBy, isRelated), !s.fitsOneBullet():
+			kept = s.headings[len(s.headings)-1]
+		default:
 			short[s] = true
 		}
 	}

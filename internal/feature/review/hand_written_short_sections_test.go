@@ -59,7 +59,8 @@ func TestSectionsOfUnrelatedDomainsAreShort(t *testing.T) {
 			"## Before\n### API\n- a\n### Security\n- b\n## After\n### API\n- c",
 			"### Before\n\n#" + sharedCheckbox + "  - API: a\n  - Security: b\n\n### After\n\n#" + sharedCheckbox + "  - API: c\n",
 		},
-		"a numbered heading": {threeSections + "## 4. Billing\n- e", short + "  - 4\\. Billing: e\n"},
+		"after a section that stays": {"## Billing\n1. e\n" + threeSections, "### Billing\n\n1. e\n\n" + short},
+		"a numbered heading":         {threeSections + "## 4. Billing\n- e", short + "  - 4\\. Billing: e\n"},
 	} {
 		if got := peersFor(t, test.text, "1.sql"); got != test.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, test.want)
@@ -73,18 +74,19 @@ func TestSectionsOfUnrelatedDomainsAreShort(t *testing.T) {
 func TestSectionsThatStayAsWritten(t *testing.T) {
 	long := strings.Repeat("x", longLine+1)
 	for text, want := range map[string]string{
-		"## Testing\n- [ ] e":                   "### Testing\n\n- [ ] e",
-		"## Tests\n- [ ] e":                     "### Tests\n\n- [ ] e",
-		"## Documentation\n- [ ] e":             "### Documentation\n\n- [ ] e",
-		"## Billing":                            "### Billing",
-		"## Billing\n- e\n  - f":                "### Billing\n\n- e\n  - f",
-		"## Billing\n1. e":                      "### Billing\n\n1. e",
-		"## Billing\n> - e":                     "### Billing\n\n> - e",
-		"## Billing\nNever:\n- e":               "### Billing\n\nNever:\n\n- e",
-		"## Billing\n- e\n\n  f":                "### Billing\n\n- e\n\n  f",
-		"## Billing\n- e\n\n| f |\n|-|":         "### Billing\n\n- e\n\n| f |\n| --- |",
-		"## Billing\n- e[^1]\n\n[^1]: - f":      "### Billing\n\n- e\\[1\\]\n- \\[1\\] f",
-		"## Billing\n### " + long + "\n- [ ] e": "### Billing\n\n#### " + long + "\n\n- [ ] e",
+		"## Testing\n- [ ] e":                             "### Testing\n\n- [ ] e",
+		"## Tests\n- [ ] e":                               "### Tests\n\n- [ ] e",
+		"## Documentation\n- [ ] e":                       "### Documentation\n\n- [ ] e",
+		"## Billing":                                      "### Billing",
+		"## Billing\n- e\n  - f":                          "### Billing\n\n- e\n  - f",
+		"## Billing\n1. e":                                "### Billing\n\n1. e",
+		"## Billing\n> - e":                               "### Billing\n\n> - e",
+		"## Billing\nNever:\n- e":                         "### Billing\n\nNever:\n\n- e",
+		"## Billing\nNever:\n### Sums\n- e\n### Tax\n- f": "### Billing\n\nNever:\n\n#### Sums\n\n- e\n\n#### Tax\n\n- f",
+		"## Billing\n- e\n\n  f":                          "### Billing\n\n- e\n\n  f",
+		"## Billing\n- e\n\n| f |\n|-|":                   "### Billing\n\n- e\n\n| f |\n| --- |",
+		"## Billing\n- e[^1]\n\n[^1]: - f":                "### Billing\n\n- e\\[1\\]\n- \\[1\\] f",
+		"## Billing\n### " + long + "\n- [ ] e":           "### Billing\n\n#### " + long + "\n\n- [ ] e",
 	} {
 		if got := peersFor(t, threeSections+text, "1.sql"); got != want+"\n\n"+sharedCheckbox+threeBullets {
 			t.Errorf("%q became\n%s", text, got)
