@@ -34,7 +34,9 @@ Read [the map](map.md).
 
 ## Hours
 
-Go [home](../README.md), or to [the map](/map.md).
+Go [home](../README.md), or to [the map](/map.md), or see [the hours](README.md#hours) and [the notes](../.github/notes.md).
+-- .github/notes.md --
+# Notes
 -- secret/README.md --
 ---
 draft: true
@@ -87,7 +89,7 @@ func TestLinksInCopiesReachPublishedFiles(t *testing.T) {
 			"[kept](./domains/oven/first-principles.md)", "[own](#map)", "[draft](secret/README.md)",
 			"[missing](gone/README.md)", "[code](shop/README.md)",
 		},
-		"shop/index.md":                    {"[home](../readme.md)", "[the map](../map.md)"},
+		"shop/index.md":                    {"[home](../readme.md)", "[the map](../map.md)", "(index.md#hours)", "(../.github/notes.md)"},
 		"domains/oven/first-principles.md": {"(#p2-doors-are-shut)", "[hours]: ../../shop/index.md#hours"},
 		"domains/oven/p1.md":               {"(first-principles.md#p2-doors-are-shut)", "[hours]: ../../shop/index.md#hours"},
 		"domains/oven/p2.md":               {"(first-principles.md#p1-loaves-are-timed)"},
