@@ -176,6 +176,8 @@ func TestDifferences(t *testing.T) {
 		{"written twice", "a\nb\nb\nc\n", "a\nb\nc\n", "b>"},
 		{"empty", "\n", "a\nb\n", ">a >b"},
 		{"repeated rows between others", "h\n-\na\n\nh\n-\nx\n", "h\n-\na\n\nh\n-\nb\n", "x>b"},
+		{"the same row in several items", "a\n y\nb\n y\n", "a\n x\n y\nb\n x\n y\n", "> x > x"},
+		{"a row that moves to an earlier item", "a\nb\nc\n x\n", "a\n x\nb\nc\n", "> x  x>"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			doc := loadPage(t, "#\n\n"+one+c.have+end+"\n").Documents[0]
