@@ -42,6 +42,16 @@ See [the topic](../sample/long-topic.md), sample P2, and ![a picture](../../img/
 <!-- atelier:begin peer-checklist -->
 - A quokka without a clock
 <!-- atelier:end -->
+-- matrix/domain-coverage.md --
+---
+unlisted: true
+---
+# Coverage
+
+<!-- atelier:begin domain-coverage -->
+- **C1 Correctness**
+  · [quokka](../domains/quokka/first-principles.md)
+<!-- atelier:end -->
 -- img/b.png --
 not a real picture
 `
