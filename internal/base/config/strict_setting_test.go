@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAddStrictSeverity(t *testing.T) {
+func TestAddErrorSeverity(t *testing.T) {
 	const entry = WeakenedCheck + ": error"
 	for _, test := range []struct{ before, after string }{
 		{"", "COMMENT severity:\n  ENTRY\n"},
@@ -20,7 +20,7 @@ func TestAddStrictSeverity(t *testing.T) {
 				continue
 			}
 			want := strings.NewReplacer("COMMENT ", strictComment, "ENTRY", entry).Replace(test.after)
-			got := AddStrictSeverity([]byte(strings.ReplaceAll(test.before, "\n", newline)))
+			got := AddErrorSeverity([]byte(strings.ReplaceAll(test.before, "\n", newline)), WeakenedCheck)
 			if want = strings.ReplaceAll(want, "\n", newline); string(got) != want {
 				t.Errorf("for %q, got %q, want %q", test.before, got, want)
 			}
@@ -29,5 +29,11 @@ func TestAddStrictSeverity(t *testing.T) {
 				t.Errorf("the rule isn't an error in %q: %v", got, err)
 			}
 		}
+	}
+}
+
+func TestOtherSeveritiesGetNoComment(t *testing.T) {
+	if got := string(AddErrorSeverity(nil, "link")); got != "severity:\n  link: error\n" {
+		t.Errorf("got %q", got)
 	}
 }
