@@ -47,6 +47,9 @@ func TestLanguages(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
+	if c.LanguageByName("ZORK") == nil {
+		t.Error("the name of an unknown language depends on its case")
+	}
 	if scope := c.Scope(c.DomainByName("sql")); len(scope) > 0 {
 		t.Errorf("the domain sql has the paths %v", scope)
 	}
