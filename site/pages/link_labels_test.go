@@ -1,6 +1,7 @@
 package pages_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -97,5 +98,39 @@ func TestLabels(t *testing.T) {
 	}
 	if got := strings.Join(code, ", "); got != "C1 Correctness holds" {
 		t.Errorf("the code is %q", got)
+	}
+}
+
+// TestStartOfAPathHasNoLabel checks that a name replaces only a whole path.
+func TestStartOfAPathHasNoLabel(t *testing.T) {
+	const asWritten = ""
+	shown := map[string]string{
+		"domains/messaging/{first-principles, queues}.md": asWritten,
+		"domains/messaging/*.md":                          asWritten,
+		"domains/messaging/":                              asWritten,
+		"domains/messaging/queues{,-old}.md":              asWritten,
+		"domains/messaging/queues*.md":                    asWritten,
+		"domains/messaging/queues-*.md":                   asWritten,
+		"domains/messaging/queues-{a, b}.md":              asWritten,
+		"domains/messaging/queues.png":                    asWritten,
+		"domains/messaging/queues.7z":                     asWritten,
+
+		"domains/messaging/queues.":             "Queues.",
+		"domains/messaging/queues and/or more":  "Queues and/or more",
+		"domains/messaging/queues.md/streams":   "Queues/streams",
+		"`domains/messaging/queues`/topics":     "Queues/topics",
+		"domains/messaging/P1/P2":               "Messaging P1/P2",
+		"*domains/messaging/queues* in italics": "Queues in italics",
+	}
+	guide := "-- languages/go.md --\n# Go\n"
+	for written := range shown {
+		guide += "\nRead " + written + " now.\n"
+	}
+	page := PageOf(t, Build(t, Archive(pathsCorpus+guide)), "languages/go.html")
+	text := TextOf(Only(t, page, "main", "", ""))
+	for written, want := range shown {
+		if want = "Read " + cmp.Or(want, written) + " now."; !strings.Contains(text, want) {
+			t.Errorf("the page lacks %q in\n%s", want, text)
+		}
 	}
 }
