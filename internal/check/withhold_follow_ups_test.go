@@ -53,6 +53,7 @@ func TestWithhold(t *testing.T) {
 		}
 	}
 	paths := func(paths ...string) func(*diag.Diagnostic) { return func(d *diag.Diagnostic) { d.Paths = paths } }
+	causesNothing := func(d *diag.Diagnostic) { d.CausesNothing = true }
 	for _, test := range []struct {
 		name          string
 		first, second *diag.Diagnostic
@@ -73,6 +74,7 @@ func TestWithhold(t *testing.T) {
 		{"detail on the same row", found(diag.TierIndependent, "a", "one", nil), found(diag.TierLinks, "a", "one", nil), false},
 		{"unreadable file", found(diag.TierSource, "a", "First", nil), found(diag.TierIndependent, "a", "four", nil), true},
 		{"block made from the domain", found(diag.TierRows, "a", "one", nil), found(diag.TierGenerated, "b", "one", paths("domains/a")), true},
+		{"error that causes nothing", found(diag.TierRows, "a", "one", causesNothing), found(diag.TierGenerated, "b", "one", paths("domains/a")), false},
 		{"block made from another domain", found(diag.TierRows, "a", "one", nil), found(diag.TierGenerated, "b", "one", paths("domains/b")), false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
