@@ -69,7 +69,7 @@ var catalog = []struct {
 		{Name: "markdown/unclosed-comment", Severity: diag.Error, Document: markdownUnclosedComment,
 			Blocks:         bothInFiles,
 			MeansUnchecked: true,
-			Summary:        "a comment is never closed, so the text after it disappears"},
+			Summary:        "a comment is never closed, or a blank line interrupts it"},
 		{Name: "markdown/unclosed-fence", Severity: diag.Error, Document: markdownUnclosedFence,
 			Blocks:         bothInFiles,
 			MeansUnchecked: true,
