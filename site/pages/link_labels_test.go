@@ -116,6 +116,7 @@ func TestStartOfAPathHasNoLabel(t *testing.T) {
 		"domains/messaging/queues.7z":                     asWritten,
 
 		"domains/messaging/queues.":             "Queues.",
+		"domains/messaging/queues.Then go":      "Queues.Then go",
 		"domains/messaging/queues and/or more":  "Queues and/or more",
 		"domains/messaging/queues.md/streams":   "Queues/streams",
 		"`domains/messaging/queues`/topics":     "Queues/topics",
