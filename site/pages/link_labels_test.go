@@ -57,6 +57,10 @@ Text.
 # Manual
 
 Edit the file ` + "`domains/messaging/queues.md`" + `.
+-- domains/concurrency/README.md --
+# Start Here
+
+Read domains/messaging/queues.md first.
 -- MANIFEST.md --
 # Manifest
 
@@ -70,8 +74,9 @@ Edit the file ` + "`domains/messaging/queues.md`" + `.
 func TestLabels(t *testing.T) {
 	files := Build(t, Archive(pathsCorpus))
 	for name, wants := range map[string][]string{
-		"review/manual.html":        {"Edit the file domains/messaging/queues.md."},
-		"domains/messaging/p1.html": {"The rules for that are in Queues, and Concurrency Pattern 1 (Worker Pool) has the code."},
+		"domains/concurrency/index.html": {"Read Queues first."},
+		"review/manual.html":             {"Edit the file domains/messaging/queues.md."},
+		"domains/messaging/p1.html":      {"The rules for that are in Queues, and Concurrency Pattern 1 (Worker Pool) has the code."},
 		"domains/messaging/queues.html": {
 			"Derives from Messaging First Principles. Applies P1 primarily. Cross-links Concurrency Patterns for the buffer.",
 			"See Concurrency P1 Waits are Bounded, P1, Concurrency, and Concurrency Patterns (domains/concurrency/patterns.md). Run cat domains/messaging/queues.md.",
@@ -132,6 +137,23 @@ func TestStartOfAPathHasNoLabel(t *testing.T) {
 	for written, want := range shown {
 		if want = "Read " + cmp.Or(want, written) + " now."; !strings.Contains(text, want) {
 			t.Errorf("the page lacks %q in\n%s", want, text)
+		}
+	}
+}
+
+// TestPathInATable checks that a table shows titles only in a tree with domains.
+func TestPathInATable(t *testing.T) {
+	const table = "| Command | Effect |\n|---|---|\n| clean | Deletes `recipes/` and `recipes/rye.md` |\n"
+	const tree = "-- recipes/README.md --\n# What We Bake\n-- recipes/rye.md --\n# Rye Bread\n" +
+		"-- commands.md --\n# Commands\n\n" + table + "-- ROADMAP.md --\n# Roadmap\n\n" + table
+	for want, files := range map[string][]File{
+		"Deletes recipes/ and recipes/rye.md": TreeOf(t, Archive(tree)),
+		"Deletes What We Bake and Rye Bread":  Build(t, Archive(pathsCorpus+tree)),
+	} {
+		for _, url := range []string{"commands.html", "ROADMAP.html"} {
+			if text := TextOf(Only(t, PageOf(t, files, url), "main", "", "")); !strings.Contains(text, want) {
+				t.Errorf("%s lacks %q in\n%s", url, want, text)
+			}
 		}
 	}
 }
