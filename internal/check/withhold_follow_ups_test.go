@@ -72,6 +72,7 @@ func TestWithhold(t *testing.T) {
 		{"missing file", found(diag.TierRows, "a", "one", paths("c/x.md")), found(diag.TierLinks, "b", "one", paths("c/x.md")), true},
 		{"file of a missing folder", found(diag.TierRows, "a", "one", paths("c")), found(diag.TierLinks, "b", "one", paths("c/x.md")), true},
 		{"detail on the same row", found(diag.TierIndependent, "a", "one", nil), found(diag.TierLinks, "a", "one", nil), false},
+		{"generated text on the same row", found(diag.TierGenerated, "a", "one", nil), found(diag.TierLinks, "a", "two", nil), false},
 		{"unreadable file", found(diag.TierSource, "a", "First", nil), found(diag.TierIndependent, "a", "four", nil), true},
 		{"block made from the domain", found(diag.TierRows, "a", "one", nil), found(diag.TierGenerated, "b", "one", paths("domains/a")), true},
 		{"error that causes nothing", found(diag.TierRows, "a", "one", causesNothing), found(diag.TierGenerated, "b", "one", paths("domains/a")), false},
