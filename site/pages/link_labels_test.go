@@ -144,13 +144,14 @@ func TestStartOfAPathHasNoLabel(t *testing.T) {
 // TestPathInATable checks that a table shows titles only in a tree with domains.
 func TestPathInATable(t *testing.T) {
 	const table = "| Command | Effect |\n|---|---|\n| clean | Deletes `recipes/` and `recipes/rye.md` |\n"
+	const register = "| Decision | Title |\n|---|---|\n| D-001 | Clean up |\n\n"
 	const tree = "-- recipes/README.md --\n# What We Bake\n-- recipes/rye.md --\n# Rye Bread\n" +
-		"-- commands.md --\n# Commands\n\n" + table + "-- ROADMAP.md --\n# Roadmap\n\n" + table
+		"-- commands.md --\n# Commands\n\n" + table + "-- decisions.md --\n# Decisions\n\n" + register + table
 	for want, files := range map[string][]File{
 		"Deletes recipes/ and recipes/rye.md": TreeOf(t, Archive(tree)),
 		"Deletes What We Bake and Rye Bread":  Build(t, Archive(pathsCorpus+tree)),
 	} {
-		for _, url := range []string{"commands.html", "ROADMAP.html"} {
+		for _, url := range []string{"commands.html", "decisions.html"} {
 			if text := TextOf(Only(t, PageOf(t, files, url), "main", "", "")); !strings.Contains(text, want) {
 				t.Errorf("%s lacks %q in\n%s", url, want, text)
 			}
