@@ -16,7 +16,7 @@ func Unescape(text string) string {
 	}
 	var b strings.Builder
 	for text != "" {
-		before, decoded, after := CutEscape(text)
+		before, decoded, after := cutEscape(text)
 		b.WriteString(before)
 		b.WriteString(decoded)
 		text = after
@@ -24,9 +24,9 @@ func Unescape(text string) string {
 	return b.String()
 }
 
-// CutEscape splits Markdown text around its first backslash escape or character reference, and decodes that. If the
+// cutEscape splits Markdown text around its first backslash escape or character reference, and decodes that. If the
 // text has neither, it returns text, "", "".
-func CutEscape(text string) (before, decoded, after string) {
+func cutEscape(text string) (before, decoded, after string) {
 	for i := range len(text) {
 		switch {
 		case text[i] == '\\' && i+1 < len(text) && util.IsPunct(text[i+1]):
