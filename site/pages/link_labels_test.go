@@ -141,6 +141,15 @@ func TestStartOfAPathHasNoLabel(t *testing.T) {
 	}
 }
 
+func TestPathOfAPageWithASubtitleHasNoLabel(t *testing.T) {
+	const guide = "-- languages/go.md --\n# Go\n\nRead labs/timeouts.md and review/manual.md first.\n"
+	page := PageOf(t, Build(t, Archive(pathsCorpus+labs+guide)), "languages/go.html")
+	const want = "Read labs/timeouts.md and Manual first."
+	if text := TextOf(Only(t, page, "main", "", "")); !strings.Contains(text, want) {
+		t.Errorf("the page lacks %q in\n%s", want, text)
+	}
+}
+
 // TestPathInATable checks that a table shows titles only in a tree with domains.
 func TestPathInATable(t *testing.T) {
 	const table = "| Command | Effect |\n|---|---|\n| clean | Deletes `recipes/` and `recipes/rye.md` |\n"
