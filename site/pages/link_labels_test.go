@@ -167,3 +167,21 @@ func TestPathInATable(t *testing.T) {
 		}
 	}
 }
+
+// TestPathNextToARegister checks that the prose of a register shows titles only in a tree with domains.
+func TestPathNextToARegister(t *testing.T) {
+	const prose = "# Log\n\nCreate `recipes/` first.\n\n"
+	const tree = "-- recipes/README.md --\n# What We Bake\n" +
+		"-- decisions.md --\n" + prose + "| Decision | Title |\n|---|---|\n| D-001 | Clean up |\n" +
+		"-- requirements.md --\n" + prose + "| Requirement | Title |\n|---|---|\n| NFR-1 | Stay warm |\n"
+	for want, files := range map[string][]File{
+		"Create recipes/ first.":     TreeOf(t, Archive(tree)),
+		"Create What We Bake first.": Build(t, Archive(pathsCorpus+tree)),
+	} {
+		for _, url := range []string{"decisions.html", "requirements.html"} {
+			if text := TextOf(Only(t, PageOf(t, files, url), "main", "", "")); !strings.Contains(text, want) {
+				t.Errorf("%s lacks %q in\n%s", url, want, text)
+			}
+		}
+	}
+}
