@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/bmatcuk/doublestar/v4"
 	"github.com/goccy/go-yaml"
 	"github.com/spf13/cobra"
 
@@ -104,8 +106,8 @@ line of ` + "`atelier.yaml`" + `:
     # yaml-language-server: $schema=config.schema.json
 `
 
-// settingsPage describes the keys of atelier.yaml from its schema, and their defaults.
-func settingsPage(t *testing.T) string {
+func settingsSchema(t *testing.T) setting {
+	t.Helper()
 	text, err := os.ReadFile("../../../docs/schema/config.schema.json")
 	if err != nil {
 		t.Fatal(err)
@@ -114,6 +116,12 @@ func settingsPage(t *testing.T) string {
 	if err := json.Unmarshal(text, &schema); err != nil {
 		t.Fatal(err)
 	}
+	return schema
+}
+
+// settingsPage describes the keys of atelier.yaml from its schema, and their defaults.
+func settingsPage(t *testing.T) string {
+	schema := settingsSchema(t)
 	defaults := map[string]string{}
 	for _, value := range config.Default().Values() {
 		defaults[value.Key] = value.Text
@@ -143,4 +151,31 @@ func settingsPage(t *testing.T) string {
 		fmt.Fprintf(&b, "\n```yaml\n%s```\n", example)
 	}
 	return b.String()
+}
+
+// TestManualNamesOnlyKnownSettings checks the keys in phrases such as "set `a` or `b`" and "the setting `site.c`".
+func TestManualNamesOnlyKnownSettings(t *testing.T) {
+	phrase := regexp.MustCompile("\\b[Ss]et(?:tings?)?\\s+`[^`]+`(?:(?:,|,?\\s+or|,?\\s+and)\\s+`[^`]+`)*")
+	key := regexp.MustCompile("`([a-z][\\w.]*)")
+	known := settingsSchema(t).Properties
+	for name, s := range known["site"].Properties {
+		known["site."+name] = s
+	}
+	pages, err := doublestar.FilepathGlob("../../../docs/**/*.md")
+	if err != nil || len(pages) == 0 {
+		t.Fatalf("can't find the manual: %v", err)
+	}
+	for _, page := range pages {
+		text, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, advice := range phrase.FindAllString(string(text), -1) {
+			for _, match := range key.FindAllStringSubmatch(advice, -1) {
+				if _, ok := known[match[1]]; !ok {
+					t.Errorf("%s says %q, but %s isn't a setting", page, advice, match[1])
+				}
+			}
+		}
+	}
 }
