@@ -1,0 +1,72 @@
+package browser
+
+import (
+	"math"
+	"testing"
+
+	"atelier/internal/base/longtest"
+)
+
+// A rect is a rectangle in the window, in CSS pixels.
+type rect struct{ Left, Top, Right, Bottom float64 }
+
+// box returns the border box of the first element that matches a selector, after the fonts have loaded.
+func (b *tab) box(selector string) rect {
+	b.t.Helper()
+	element := `document.querySelector(` + quoted(selector) + `)`
+	return eval[rect](b, `document.fonts.ready.then(() => `+element+`.getBoundingClientRect().toJSON())`)
+}
+
+// isNear reports whether two lengths in CSS pixels differ by no more than rounding explains.
+func isNear(a, b float64) bool { return math.Abs(a-b) <= 1 }
+
+// TestNestedBlocksHaveGaps measures the gap between an italic word and the bold word below it.
+func TestNestedBlocksHaveGaps(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	type bounds struct{ min, max float64 } // in CSS pixels
+	var (
+		line      = bounds{0, 6}
+		paragraph = bounds{8, 17}
+		heading   = bounds{26, 35}
+	)
+	details := func(summary, content string) string {
+		return "<details open><summary>" + summary + "</summary>\n" + content + "\n\n</details>"
+	}
+	const levels = "## Two\n\n### Three\n\n#### Four\n\n" // the site doesn't let a heading skip a level
+	for _, c := range []struct {
+		name, text string
+		want       bounds
+	}{
+		{"lines of a tight item", "- *Boil*<br>**Cool**", line},
+		{"paragraphs in a quote", "> *Boil*\n>\n> **Cool**", paragraph},
+		{"paragraphs in an item", "- *Boil*\n\n  **Cool**", paragraph},
+		{"paragraphs in a footnote", "Jam[^1]\n\n[^1]: *Boil*\n\n    **Cool**", paragraph},
+		{"paragraphs in a definition", "<dl><dt>Jam</dt><dd>\n\n*Boil*\n\n**Cool**\n\n</dd></dl>", paragraph},
+		{"paragraphs in details", details("More", "\n*Boil*\n\n**Cool**"), paragraph},
+		{"paragraph after an alert", "- Jam\n\n  > [!TIP]\n  > *Boil*\n\n  **Cool**", paragraph},
+		{"paragraph after an h5", levels + "> ##### *Boil*\n> **Cool**", paragraph},
+		{"bullets in a quote", "> *Boil*\n> - **Cool**", paragraph},
+		{"numbers in a quote", "> *Boil*\n> 1. **Cool**", paragraph},
+		{"quote in a quote", "> *Boil*\n> > **Cool**", paragraph},
+		{"quote in a tight item", "- *Boil*\n  > **Cool**", paragraph},
+		{"alert in details", details("More", "\n*Boil*\n\n> [!TIP]\n> Cool"), paragraph},
+		{"details in details", details("More", "\n*Boil*\n\n"+details("<b>Cool</b>", "")), paragraph},
+		{"paragraph after a summary", details("<em>Boil</em>", "\n**Cool**"), paragraph},
+		{"bare text after a summary", details("<em>Boil</em>", "<b>Cool</b>"), paragraph},
+		{"heading in a quote", "> *Boil*\n> ## **Cool**", heading},
+		{"heading in details", details("More", "\n*Boil*\n\n## **Cool**"), heading},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			b := open(t, hostCorpus(t, map[string]string{"review/jam.md": "# Jam\n\n" + c.text + "\n"}), wide)
+			b.visit("review/jam.html")
+			for _, v := range []view{wide, narrow} {
+				b.look(v)
+				gap := b.box(".text strong, details b").Top - b.box(".text em").Bottom
+				if gap < c.want.min || gap > c.want.max {
+					t.Errorf("%v: the gap is %.1f px, want %v to %v", v, gap, c.want.min, c.want.max)
+				}
+			}
+		})
+	}
+}
