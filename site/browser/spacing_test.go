@@ -70,3 +70,40 @@ func TestNestedBlocksHaveGaps(t *testing.T) {
 		})
 	}
 }
+
+// jarPrinciples has a principle that another one cites, and that has a violation.
+const jarPrinciples = `# Jars
+
+### P1. Jars are Hot Before They are Filled
+
+Heat each jar.
+
+### P2. Lids are New
+
+A lid seals only a hot jar (P1 Jars are Hot Before They are Filled).
+
+## What Violates These Principles
+
+| Violation | Principle |
+| --- | --- |
+| A cold jar | P1 Jars are Hot Before They are Filled |
+`
+
+// TestCitedByIsApart checks that "Cited by" is either well below the lists of a principle, or in the margin.
+func TestCitedByIsApart(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	b := open(t, hostCorpus(t, map[string]string{"domains/jars/first-principles.md": jarPrinciples}), wide)
+	b.visit("domains/jars/p1.html")
+	for _, width := range []int64{390, 960, 961, 1024, 1247} {
+		b.resize(width)
+		if gap := b.box("#A-depends").Top - b.box(".breaks").Bottom; gap < 48 || gap > 80 {
+			t.Errorf("%d px: the gap is %.1f px, want 48 to 80", width, gap)
+		}
+	}
+	b.resize(1248)
+	heading, text := b.box("#A-depends"), b.box(".rule-text")
+	if heading.Left < text.Right || heading.Top > text.Top+40 {
+		t.Errorf("the heading at %+v isn't beside the start of the text at %+v", heading, text)
+	}
+}
