@@ -107,3 +107,16 @@ func TestCitedByIsApart(t *testing.T) {
 		t.Errorf("the heading at %+v isn't beside the start of the text at %+v", heading, text)
 	}
 }
+
+// TestViolationOnAPhone checks that the principle starts below its violation, and can use the whole width.
+func TestViolationOnAPhone(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	b := open(t, hostCorpus(t, map[string]string{"domains/jars/first-principles.md": jarPrinciples}), narrow)
+	b.visit("domains/jars/first-principles.html")
+	violation, principle := b.box(".breaks li > span"), b.box(".breaks .by a")
+	if !isNear(principle.Left, violation.Left) || principle.Top < violation.Bottom {
+		t.Errorf("the principle at %+v doesn't start below the violation at %+v", principle, violation)
+	}
+	b.check("the principle has one line", `document.querySelector(".breaks .by a").getClientRects().length === 1`)
+}
