@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -52,5 +53,29 @@ func (b *tab) scrollTableToEnd() {
 	})`)
 	if scrolled == 0 {
 		b.t.Fatal("the table doesn't scroll")
+	}
+}
+
+// TestLinkGridKeepsRowNames scrolls the grid to its end, and checks that the name of a row is in front of its cells.
+func TestLinkGridKeepsRowNames(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	const domains = 30
+	text := "### P1. Jars are Hot\n\nHeat each jar.\n\n"
+	for i := range domains {
+		text += fmt.Sprintf("- [Shelf](../shelf-%d/first-principles.md)\n", i)
+	}
+	files := map[string]string{}
+	for i := range domains {
+		files[fmt.Sprintf("domains/shelf-%d/first-principles.md", i)] = fmt.Sprintf("# Shelf %d\n\n%s", i, text)
+	}
+	b := open(t, hostCorpus(t, files), wide)
+	b.visit("domains.html")
+	for _, width := range []int64{390, 705, 1024, 1150} {
+		b.resize(width)
+		b.scrollTableToEnd()
+		name := b.box(".link-grid tbody a")
+		inFront := fmt.Sprintf(`document.elementFromPoint(%v, %v)`, (name.Left+name.Right)/2, (name.Top+name.Bottom)/2)
+		b.check(fmt.Sprintf("the name is visible at %d px", width), inFront+`?.matches(".link-grid tbody a")`)
 	}
 }
