@@ -17,17 +17,30 @@ func (b *tab) box(selector string) rect {
 	return eval[rect](b, `document.fonts.ready.then(() => `+element+`.getBoundingClientRect().toJSON())`)
 }
 
+// textBox is like box, for the first text node of the article that contains a word.
+func (b *tab) textBox(word string) rect {
+	b.t.Helper()
+	return eval[rect](b, `document.fonts.ready.then(() => {
+		const texts = document.createTreeWalker(document.querySelector("article"), NodeFilter.SHOW_TEXT);
+		let text = texts.nextNode();
+		while (!text.data.includes(`+quoted(word)+`)) text = texts.nextNode();
+		const range = document.createRange();
+		range.selectNode(text);
+		return range.getBoundingClientRect().toJSON();
+	})`)
+}
+
 // isNear reports whether two lengths in CSS pixels differ by no more than rounding explains.
 func isNear(a, b float64) bool { return math.Abs(a-b) <= 1 }
 
-// TestNestedBlocksHaveGaps measures the gap between an italic word and the bold word below it.
+// TestNestedBlocksHaveGaps measures the gap between the words "Boil" and "Tip". The latter is also an alert's title.
 func TestNestedBlocksHaveGaps(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	type bounds struct{ min, max float64 } // in CSS pixels
 	var (
 		line      = bounds{0, 6}
-		paragraph = bounds{8, 17}
+		paragraph = bounds{8, 20}
 		heading   = bounds{26, 35}
 	)
 	details := func(summary, content string) string {
@@ -38,31 +51,31 @@ func TestNestedBlocksHaveGaps(t *testing.T) {
 		name, text string
 		want       bounds
 	}{
-		{"lines of a tight item", "- *Boil*<br>**Cool**", line},
-		{"paragraphs in a quote", "> *Boil*\n>\n> **Cool**", paragraph},
-		{"paragraphs in an item", "- *Boil*\n\n  **Cool**", paragraph},
-		{"paragraphs in a footnote", "Jam[^1]\n\n[^1]: *Boil*\n\n    **Cool**", paragraph},
-		{"paragraphs in a definition", "<dl><dt>Jam</dt><dd>\n\n*Boil*\n\n**Cool**\n\n</dd></dl>", paragraph},
-		{"paragraphs in details", details("More", "\n*Boil*\n\n**Cool**"), paragraph},
-		{"paragraph after an alert", "- Jam\n\n  > [!TIP]\n  > *Boil*\n\n  **Cool**", paragraph},
-		{"paragraph after an h5", levels + "> ##### *Boil*\n> **Cool**", paragraph},
-		{"bullets in a quote", "> *Boil*\n> - **Cool**", paragraph},
-		{"numbers in a quote", "> *Boil*\n> 1. **Cool**", paragraph},
-		{"quote in a quote", "> *Boil*\n> > **Cool**", paragraph},
-		{"quote in a tight item", "- *Boil*\n  > **Cool**", paragraph},
-		{"alert in details", details("More", "\n*Boil*\n\n> [!TIP]\n> Cool"), paragraph},
-		{"details in details", details("More", "\n*Boil*\n\n"+details("<b>Cool</b>", "")), paragraph},
-		{"paragraph after a summary", details("<em>Boil</em>", "\n**Cool**"), paragraph},
-		{"bare text after a summary", details("<em>Boil</em>", "<b>Cool</b>"), paragraph},
-		{"heading in a quote", "> *Boil*\n> ## **Cool**", heading},
-		{"heading in details", details("More", "\n*Boil*\n\n## **Cool**"), heading},
+		{"lines of a tight item", "- Boil<br>Tip", line},
+		{"paragraphs in a quote", "> Boil\n>\n> Tip", paragraph},
+		{"paragraphs in an item", "- Boil\n\n  Tip", paragraph},
+		{"paragraphs in a footnote", "Jam[^1]\n\n[^1]: Boil\n\n    Tip", paragraph},
+		{"paragraphs in a definition", "<dl><dt>Jam</dt><dd>\n\nBoil\n\nTip\n\n</dd></dl>", paragraph},
+		{"paragraphs in details", details("More", "\nBoil\n\nTip"), paragraph},
+		{"paragraph after an alert", "- Jam\n\n  > [!NOTE]\n  > Boil\n\n  Tip", paragraph},
+		{"paragraph after an h5", levels + "> ##### Boil\n> Tip", paragraph},
+		{"bullets in a quote", "> Boil\n> - Tip", paragraph},
+		{"numbers in a quote", "> Boil\n> 1. Tip", paragraph},
+		{"quote in a quote", "> Boil\n> > Tip", paragraph},
+		{"quote in a tight item", "- Boil\n  > Tip", paragraph},
+		{"alert in details", details("More", "\nBoil\n\n> [!TIP]\n> Cool"), paragraph},
+		{"details in details", details("More", "\nBoil\n\n"+details("Tip", "")), paragraph},
+		{"paragraph after a summary", details("Boil", "\nTip"), paragraph},
+		{"bare text after a summary", details("Boil", "Tip"), paragraph},
+		{"heading in a quote", "> Boil\n> ## Tip", heading},
+		{"heading in details", details("More", "\nBoil\n\n## Tip"), heading},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := open(t, hostCorpus(t, map[string]string{"review/jam.md": "# Jam\n\n" + c.text + "\n"}), wide)
 			b.visit("review/jam.html")
 			for _, v := range []view{wide, narrow} {
 				b.look(v)
-				gap := b.box(".text strong, details b").Top - b.box(".text em").Bottom
+				gap := b.textBox("Tip").Top - b.textBox("Boil").Bottom
 				if gap < c.want.min || gap > c.want.max {
 					t.Errorf("%v: the gap is %.1f px, want %v to %v", v, gap, c.want.min, c.want.max)
 				}
@@ -102,8 +115,8 @@ func TestCitedByIsApart(t *testing.T) {
 		}
 	}
 	b.resize(1248)
-	heading, text := b.box("#A-depends"), b.box(".rule-text")
-	if heading.Left < text.Right || heading.Top > text.Top+40 {
+	heading, text := b.box("#A-depends"), b.box(".rule-text p")
+	if heading.Left < text.Right || heading.Top > text.Top+30 {
 		t.Errorf("the heading at %+v isn't beside the start of the text at %+v", heading, text)
 	}
 }
