@@ -67,3 +67,16 @@ func TestNothingCoversMarginNote(t *testing.T) {
 		}
 	}
 }
+
+func TestNoteStaysWithItsHeadingAfterShortCode(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	b := showSection(t, "```go\nfill(jar)\n```\n\n### Sealing (P2)\n\nSeal it.\n")
+	first, second, heading := b.box(".note"), b.box(".note ~ .note"), b.box(".text h3")
+	if drift := second.Top - heading.Top; drift > 1 {
+		t.Errorf("the second note starts %.1f px below the top of its heading", drift)
+	}
+	if gap := second.Top - first.Bottom; gap < 16 {
+		t.Errorf("the notes are %.1f px apart, want at least 16", gap)
+	}
+}
