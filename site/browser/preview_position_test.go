@@ -163,3 +163,18 @@ func TestEarlyKeyKeepsPlace(t *testing.T) {
 		t.Errorf("the heading is at %.1f px, want it at the top of the window", top)
 	}
 }
+
+// TestLinkIgnoresOldPosition follows a link to a page whose position is still stored, as it is after an error page.
+func TestLinkIgnoresOldPosition(t *testing.T) {
+	longtest.Only(t)
+	t.Parallel()
+	b := openPreview(t, smallDiagram)
+	b.visit("index.html")
+	eval[bool](b.tab, `sessionStorage.setItem("atelier-scroll:/review/jam.html", "500"), true`)
+	b.visit("review/jam.html#middle")
+	b.finishPage()
+	if top := b.box("#middle").Top; top < 0 || top > 450 {
+		t.Errorf("the heading is at %.1f px, want it in the upper half of the window", top)
+	}
+	b.check("the old position is gone", `sessionStorage.length === 0`)
+}
