@@ -15,3 +15,16 @@ func TestEscape(t *testing.T) {
 		}
 	}
 }
+
+func TestEscapeUnlinked(t *testing.T) {
+	for text, want := range map[string]string{
+		"https://a.org/x and <b>":        `https://a.org/x and \<b>`,
+		"https://a.org/x<b>":             `https\://a.org/x\<b>`,
+		"www.a.org/~kim or www.b.org":    `www\.a.org/\~kim or www.b.org`,
+		"FTP://a.org/*,http://b.org/<b>": `FTP\://a.org/\*,http\://b.org/\<b>`,
+	} {
+		if got := EscapeUnlinked(text); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
