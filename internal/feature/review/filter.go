@@ -15,6 +15,7 @@ type Filter struct {
 	// Principles has ids. "P6" applies to all selected domains, and "messaging/P6" to one.
 	Principles []string
 	// Documents has paths. A document selects its violations, their principles, and the principles that it defines.
+	// If it has no violations, it selects the principles of its domain that it cites.
 	Documents []string
 	// Change selects the principles that apply to its files, and the exceptions that cover one of these files.
 	Change *Change
