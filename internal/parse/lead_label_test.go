@@ -27,6 +27,7 @@ func TestLeadKeepsItsLabel(t *testing.T) {
 		{"a note on code", "Forbidden:\n\n- `eval`\n  - Use a parser.", "Forbidden: {eval}"},
 		{"a note on a link", "Forbidden:\n\n- [eval](a.md)\n  - Use a parser.", "Forbidden: eval"},
 		{"a note on a field", "Forbidden:\n\n- **eval:** unsafe\n  - Use a parser.", "Forbidden: eval: unsafe"},
+		{"two sentences", "Forbidden:\n\n- **Lids**: They leak. Use corks\n  - Order them now.", "Forbidden: Lids: They leak. Use corks"},
 		{"a note on an address", "Forbidden:\n\n- <https://a.org>\n  - Use the mirror.", "Forbidden: {https://a.org}"},
 		{"a note with a label", "Forbidden:\n\n- eval\n  - Remedy:\n    - Use a parser.", "Forbidden: eval"},
 		{"a note after a colon", "Forbidden:\n\n- eval:\n\n  Use a parser.", "Forbidden: eval:"},
