@@ -206,6 +206,18 @@ func TestAmbiguousNames(t *testing.T) {
 	}
 }
 
+func TestExactTitleNamesAPrinciple(t *testing.T) {
+	c := load(t, "-- domains/jars/first-principles.md --\n# Jars\n\n### P1. Seal Jars (Hot)\nSeal them.\n")
+	for _, name := range []string{"jars/P1 Seal Jars (Hot)", "jars P1 (Seal Jars (Hot))"} {
+		if got, err := Name(c, nil, name); err != nil || !strings.HasPrefix(got, "jars P1 — Seal Jars (Hot)\n") {
+			t.Errorf("%s: got %q, %v", name, got, err)
+		}
+	}
+	if _, err := Name(c, nil, "jars/P1 Seal Jars (Cold)"); err == nil {
+		t.Error("another title names the principle")
+	}
+}
+
 // An unknown name is an error that suggests the closest match.
 func TestUnknownNames(t *testing.T) {
 	c := load(t, sample)
