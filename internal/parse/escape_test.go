@@ -28,3 +28,15 @@ func TestEscapeUnlinked(t *testing.T) {
 		}
 	}
 }
+
+func TestEscapeGitHubMentions(t *testing.T) {
+	for text, want := range map[string]string{
+		"@kim and #12":     "@<!-- -->kim and #<!-- -->12",
+		"GH-12 and gh-12":  "GH-<!-- -->12 and gh-<!-- -->12",
+		"-1 D-12 gh-pages": "-1 D-12 gh-pages",
+	} {
+		if got := EscapeGitHubMentions(text); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}

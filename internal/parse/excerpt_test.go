@@ -30,11 +30,31 @@ func TestExcerpt(t *testing.T) {
 		"See [R&D](https://a.org)":            "See R&D",
 		"See[ ](https://a.org)this":           "See this",
 		"` a` and `b `":                       "{a} and {b}",
+		"` `a":                                "a",
+		"See <https://A.org/Lids>":            "See {https://A.org/Lids}",
 		"a ` `":                               "a",
 	} {
 		if got := withBraces(parseText(markdown).Blocks[0].Excerpt()); got != want {
 			t.Errorf("%q: got %q, want %q", markdown, got, want)
 		}
+	}
+}
+
+func TestExcerptHasOnlyTheLiteralsOfItsRange(t *testing.T) {
+	p := parseText("Ask <a@b.org> for `x`.<c@d.org> Use `y`. <e@f.org>").Blocks[0].Prose
+	for i, want := range []string{"Ask {a@b.org} for {x}.", "Use {y}. {e@f.org}"} {
+		if got := withBraces(p.Excerpt(p.Sentences()[i])); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestPlainTextDoesntCopyABlockWithoutAddresses(t *testing.T) {
+	b := parseText("![](a.png) Call `x` now.").Blocks[0]
+	var got string
+	allocations := testing.AllocsPerRun(10, func() { got = b.PlainText() })
+	if got != "Call x now." || allocations > 0 {
+		t.Errorf("got %q with %v allocations", got, allocations)
 	}
 }
 
@@ -56,5 +76,14 @@ func TestLeadKeepsItsAddresses(t *testing.T) {
 func TestExcerptTakesLinearTime(t *testing.T) {
 	corpustest.Linear(t, 10_000, func(size int) {
 		parseText("See https://a.org/" + strings.Repeat("a-1", size)).Blocks[0].Excerpt()
+	})
+}
+
+func TestExcerptsOfAllSentencesTakeLinearTime(t *testing.T) {
+	corpustest.Linear(t, 4_000, func(size int) {
+		p := parseText(strings.Repeat("Ask <a@b.org> for `x`.\n", size)).Blocks[0].Prose
+		for _, sentence := range p.Sentences() {
+			p.Excerpt(sentence)
+		}
 	})
 }

@@ -1,6 +1,8 @@
 // Package xslices has the slice functions that the standard library lacks.
 package xslices
 
+import "sort"
+
 // Map returns the result of a function for each item. The result is never nil, so it is
 // always a list in JSON.
 func Map[T, R any](items []T, f func(T) R) []R {
@@ -20,4 +22,12 @@ func Filter[T any](items []T, keep func(T) bool) []T {
 		}
 	}
 	return out
+}
+
+// Between returns the part of a slice whose keys are in the range [start, end), without copying it. The slice must be
+// sorted by that key.
+func Between[T any](sorted []T, start, end int, key func(T) int) []T {
+	first := sort.Search(len(sorted), func(i int) bool { return key(sorted[i]) >= start })
+	after := sort.Search(len(sorted), func(i int) bool { return key(sorted[i]) >= end })
+	return sorted[first:max(first, after)]
 }
