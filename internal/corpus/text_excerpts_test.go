@@ -101,3 +101,36 @@ func TestManyFootnotesTakeLinearTime(t *testing.T) {
 		loadPrinciples(t, "### P1. Heat\nNow.\n\n"+strings.Repeat(">\t>\t[^a]: x\n", size))
 	})
 }
+
+func TestSentenceKeepsItsAddresses(t *testing.T) {
+	for text, want := range map[string]string{
+		"Wait. Ask <a@b.org> about P1. Then go.":                   "Ask a@b.org about P1.",
+		"Ask <c@d.org>. <a@b.org> (Kim) owns P1.":                  "a@b.org (Kim) owns P1.",
+		"For P1, ask <a@b.org>":                                    "For P1, ask a@b.org",
+		"<c@d.org> " + strings.Repeat("a", 3000) + " P1 <a@b.org>": "P1 a@b.org",
+	} {
+		mention := loadPrinciples(t, text).Documents[0].Mentions[0]
+		if got := corpus.Sentence(mention); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAddressInAngleBracketsNamesNoDomainOrPhase(t *testing.T) {
+	c, err := corpus.Load(t.Context(), corpustest.FS(map[string]string{
+		"ROADMAP.md":                       "## v0.1 Start\n\n| Phase | Name | Status |\n|-|-|-|\n| P7 | Jars | planned |\n",
+		"domains/lids/first-principles.md": "# Lids\n\n### P1. Lids are New\n",
+		"domains/jars/first-principles.md": "# Jars\n\n### P1. Seal Jars\n",
+		"domains/jars/a.md":                "Read <https://a.org/lids/> about P1 Lids are New.\n\nRead <https://a.org/roadmap> about the x-P7 lid.\n",
+	}), config.Default())
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := c.Document("domains/jars/a.md")
+	if got := d.Reference(d.Mentions[0]).Principle.Name(); got != "jars P1" {
+		t.Errorf("P1 is %s", got)
+	}
+	if got := d.UnlinkedNumbers(); len(got) != 1 {
+		t.Errorf("got %d unlinked numbers, want only P7", len(got))
+	}
+}

@@ -27,3 +27,13 @@ func TestHeaderIsFoundBehindNotes(t *testing.T) {
 		}
 	}
 }
+
+func TestPurposeOfACrossLinkKeepsItsAddress(t *testing.T) {
+	d := parseText("# A\n\n> Applies P1. Cross-links `domains/a/b` and `domains/c/d` for lids and " +
+		"`domains/e/f` for <https://a.org/command>.\n")
+	for i, want := range []string{"", "lids", "https://a.org/command"} {
+		if got := d.Header.CrossLinks[i].Purpose; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -223,3 +223,9 @@ func TestUnusualText(t *testing.T) {
 		t.Errorf("%d boxes of tasks, want 2", n)
 	}
 }
+
+func TestTextForScreenReadersKeepsAddresses(t *testing.T) {
+	files := Build(t, Archive("-- a.png --\n-- a.md --\n# A\n\n![By <kim@a.org>](a.png)\n\n| For <kim@a.org> |\n|-|\n| x |\n"))
+	wantHTML(t, files, "a.html", `alt="By kim@a.org"`)
+	wantHTML(t, files, "a.html", `aria-label="Table: For kim@a.org"`)
+}

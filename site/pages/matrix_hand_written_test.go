@@ -39,6 +39,10 @@ Give each queue a limit. This derives from C1.
 		{head + "| P1 | C1 | Callers react | Disputed |", "Disputed", 1},
 		{head + "| P1 | C1 (only in part) | Callers react | |", "only in part", 1},
 		{head + "| P1 | C1 | Callers react | |\n| Total | 1 | | |", "Total", 1},
+		{head + "| P1 | C1 | Ask <kim@a.org> | |", "kim@a.org", 2},
+		{head + "| P1 | C1 | Callers react | <kim@a.org> |", "kim@a.org", 1},
+		{head + "| P1 | C1 (<kim@a.org>) | Callers react | |", "kim@a.org", 1},
+		{head + "| P1 <kim@a.org> | C1 | Callers react | |", "kim@a.org", 1},
 		{"The rows come later.", "The rows come later.", 1},
 	} {
 		files := Build(t, Archive(corpus+test.table+"\n"))

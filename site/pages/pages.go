@@ -66,7 +66,7 @@ type plan struct {
 	derivedCounts    func() map[int]int
 	citingPrinciples func() map[*corpus.Reference]*corpus.Principle
 	renderables      map[*corpus.Document]func() *renderable
-	cards            sync.Map // by principle, or by the number of a core principle
+	cards            sync.Map // by principle, register entry, or number of a core principle
 	shells           sync.Map // by shellKey
 }
 

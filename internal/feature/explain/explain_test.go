@@ -330,3 +330,12 @@ func TestOwnCorpus(t *testing.T) {
 		}
 	}
 }
+
+func TestStatementKeepsItsAddresses(t *testing.T) {
+	c := load(t, "-- domains/jars/first-principles.md --\n# Jars\n\n### P1. Seal Jars\nSeal them.\n\n"+
+		"#### Shops of <kim@a.org>\n\n- <https://a.org>\n")
+	const want = "  Shops of kim@a.org\n\n  - <https://a.org>\n"
+	if got, err := Name(c, nil, "jars/P1"); err != nil || !strings.Contains(got, want) {
+		t.Errorf("got %q, %v", got, err)
+	}
+}

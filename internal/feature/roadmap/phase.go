@@ -40,8 +40,8 @@ func (l *Plan) readPhases() {
 		row := phase.Row
 		p := &Phase{
 			RoadmapPhase: phase,
-			Name:         cellText(row, "name"),
-			Type:         cellText(row, "type"),
+			Name:         row.Cell("name").PlainText(),
+			Type:         row.Cell("type").PlainText(),
 			NumberSpan:   textSpan(row.Cells[0]),
 		}
 		p.StatusSpan = p.NumberSpan
@@ -59,13 +59,6 @@ func (l *Plan) readPhases() {
 			l.byPlace[p.Place] = p
 		}
 	}
-}
-
-func cellText(row *parse.Row, name string) string {
-	if cell := row.Cell(name); cell != nil {
-		return strings.TrimSpace(cell.Prose.Text)
-	}
-	return ""
 }
 
 // textSpan returns the place of a cell's text.
