@@ -207,6 +207,15 @@ func (r *Reference) IsCitation() bool {
 	return !r.Generated && r.Role != Defines && !r.definesLabel && !r.definesAntiPattern()
 }
 
+// IsImage reports whether a reference is an image, in Markdown or in an <img> tag.
+func (r *Reference) IsImage() bool {
+	if r.Link == nil {
+		return false
+	}
+	text := r.From.File.Slice(r.Link.Whole)
+	return strings.HasPrefix(text, "!") || strings.EqualFold(text[:min(len(text), len("<img"))], "<img")
+}
+
 // DefiningDocument returns the document that defines the target, or nil.
 func (r *Reference) DefiningDocument() *Document {
 	if r.Principle != nil {
