@@ -41,8 +41,8 @@ func TestThirdPartyLicenses(t *testing.T) {
 		"the license of Go", "the license of tea", "the notice of tea",
 		"==== geist\n", "==== source-serif\n", "==== mermaid\n", "==== mermaid-libraries\n",
 	} {
-		if err != nil || !strings.Contains(output, want) {
-			t.Errorf("got %v, and want %q in:\n%.500s", err, want, output)
+		if err != nil || strings.Count(output, want) != 1 {
+			t.Errorf("got %v, and want %q once in:\n%.500s", err, want, output)
 		}
 	}
 
